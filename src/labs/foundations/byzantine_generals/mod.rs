@@ -5,10 +5,15 @@
 //! replays them step by step.
 
 mod declaration;
+mod explanation;
+mod invariants;
 mod narration;
+mod outcome;
 pub mod params;
 mod protocol;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -1,8 +1,7 @@
-//! Narration for each step and for the outcome.
+//! Narration for each step.
 
 use super::params::{General, Params, Tiebreaker, name};
 use super::protocol::{Decision, Execution};
-use super::world::Generals;
 use hb_sim::join_names;
 
 /// Describes what one general tells the others.
@@ -55,44 +54,6 @@ pub(super) fn describe_decision(params: &Params, decision: Decision) -> String {
     }
 }
 
-/// Describes how a loyal commander was disobeyed, if at all.
-pub(super) fn describe_disobedience(world: &Generals) -> Option<String> {
-    let params = &world.execution().params;
-    Some(format!(
-        "Loyal p ordered “{},” but {}.",
-        params.order.as_str(),
-        explain_decision(params, world.disobedient_lieutenant()?)
-    ))
-}
-
-/// Describes how loyal lieutenants disagree, if at all.
-pub(super) fn describe_disagreement(world: &Generals) -> Option<String> {
-    let (first, second) = world.disagreement()?;
-    Some(format!(
-        "Loyal lieutenants disagree: {}, but {} {}s.",
-        explain_decision(&world.execution().params, first),
-        name(second.general),
-        second.order.as_str()
-    ))
-}
-
-/// Describes the final decision when no invariant is violated.
-pub(super) fn describe_agreement(world: &Generals) -> Option<String> {
-    let params = &world.execution().params;
-    let first = world.loyal_decisions().next().filter(|_| world.is_finished())?;
-
-    let others = world.loyal_decisions().skip(1).map(|decision| name(decision.general));
-    let others: Vec<&str> = others.collect();
-    let suffix = match others.len() {
-        0 => String::new(),
-        1 => format!("; so does {}", join_names(&others)),
-        _ => format!("; so do {}", join_names(&others)),
-    };
-
-    let verdict = if params.is_safe() { "No lie can win here" } else { "No requirement is broken" };
-    Some(format!("{verdict}: {}{suffix}.", explain_decision(params, first)))
-}
-
 /// Returns a general's name, prefixed with “traitor” if it is one.
 fn display_name(params: &Params, general: General) -> String {
     let name = name(general);
@@ -100,7 +61,7 @@ fn display_name(params: &Params, general: General) -> String {
 }
 
 /// Explains a decision, such as `a counts 2–1 for “attack” and attacks`.
-fn explain_decision(params: &Params, decision: Decision) -> String {
+pub(super) fn explain_decision(params: &Params, decision: Decision) -> String {
     let max = decision.attack.max(decision.retreat);
     let min = decision.attack.min(decision.retreat);
     let word = decision.order.as_str();

@@ -169,15 +169,24 @@ impl Params {
 
     /// With three generals, returns the run in which the other general is the traitor but a
     /// receives the same messages (figures 1 and 2 of the paper). There is no such run if the
-    /// commander sends nothing to a, since that exposes the commander.
+    /// commander sends nothing to a, or b sends no oral report, since that exposes the traitor.
     pub fn indistinguishable_run(&self) -> Option<Self> {
         let (order, lie) = match (self.generals, self.traitors.as_slice()) {
+            (3, [B]) if !self.signed && self.strategy(B, A) == Strategy::Silent => return None,
             // A traitorous p tells b what the traitorous b told a.
             (3, [B]) => (self.order, Lie { from: P, to: B, strategy: self.strategy(B, A) }),
             // A loyal p orders what a was told, and a traitorous b relays what b was told.
             (3, [P]) => {
                 let opposite = self.order.opposite();
-                let (order, strategy) = match (self.strategy(P, A), self.strategy(P, B)) {
+                // Without signatures, b relays a missing order as the default.
+                let to_b = match self.strategy(P, B) {
+                    Strategy::Silent if !self.signed && self.order == Order::DEFAULT => {
+                        Strategy::Truth
+                    }
+                    Strategy::Silent if !self.signed => Strategy::Opposite,
+                    strategy => strategy,
+                };
+                let (order, strategy) = match (self.strategy(P, A), to_b) {
                     (Strategy::Silent, _) => return None,
                     (Strategy::Truth, strategy) => (self.order, strategy),
                     (Strategy::Opposite, Strategy::Truth) => (opposite, Strategy::Opposite),

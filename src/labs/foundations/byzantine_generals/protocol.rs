@@ -23,6 +23,8 @@ pub struct Broadcast {
     pub chain: Vec<General>,
     /// The messages sent to lieutenants outside the chain.
     pub messages: Vec<Message>,
+    /// Whether a loyal general would have told anyone something else. Silence counts.
+    pub has_lie: bool,
 }
 
 /// A lieutenant's decision and the tally behind it.
@@ -37,6 +39,13 @@ pub struct Decision {
     pub retreat: usize,
     /// The order that the lieutenant follows.
     pub order: Order,
+}
+
+impl Decision {
+    /// Returns whether both orders had equal support, so that the tiebreaker decided.
+    pub const fn is_tie(self) -> bool {
+        self.attack == self.retreat
+    }
 }
 
 /// A complete execution of the algorithm.
@@ -64,7 +73,8 @@ impl Execution {
             }
 
             let messages = execution.messages_for(&chain);
-            execution.broadcasts.push(Broadcast { chain, messages });
+            let has_lie = execution.has_lie(&chain, &messages);
+            execution.broadcasts.push(Broadcast { chain, messages, has_lie });
         }
 
         let lieutenants = execution.params.lieutenants();
@@ -156,6 +166,14 @@ impl Execution {
             Some(Message { to, order, is_forged })
         };
         self.recipients(chain).filter_map(message).collect()
+    }
+
+    /// Returns whether `messages` differ from those that a loyal general would send along `chain`.
+    fn has_lie(&self, chain: &[General], messages: &[Message]) -> bool {
+        let honest =
+            chain.split_last().and_then(|(sender, prefix)| self.honest_order(prefix, *sender));
+        let expected = self.recipients(chain).filter_map(|_| honest);
+        !expected.eq(messages.iter().map(|message| message.order))
     }
 
     /// Returns whether each loyal general in `chain` really sent `order` to the next one. Traitors

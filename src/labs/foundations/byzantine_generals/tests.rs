@@ -51,9 +51,13 @@ fn two_traitors_defeat_six_but_not_seven() {
 
 #[test]
 fn twin_runs_are_indistinguishable_to_a() {
-    for lies in
-        ["p-a=opposite", "p-b=truth;p-a=opposite", "traitors=b;b-a=opposite", "order=retreat"]
-    {
+    for lies in [
+        "p-a=opposite",
+        "p-b=truth;p-a=opposite",
+        "traitors=b;b-a=opposite",
+        "order=retreat",
+        "p-b=nothing",
+    ] {
         let run = link::decode_strict(&LAB, &format!("scenario=trust-commander;{lies}")).unwrap();
         let params = Params::from_config(&run.config);
 

@@ -1,15 +1,16 @@
-//! Replays a precomputed execution one broadcast or decision at a time, and defines its invariants.
+//! Replays a precomputed execution one broadcast or decision at a time.
 
 use std::sync::Arc;
 
 use serde::Serialize;
 
 use super::declaration::LAB;
+use super::outcome::Outcome;
 use super::params::{A, Order, P, Params};
 use super::protocol::{Decision, Execution};
-use super::{Metric, narration};
+use super::{Metric, invariants, narration};
 use hb_sim::{
-    Config, EventClass, History, Importance, Lab, Micros, Property, Queue, World, violated,
+    Config, EventClass, Explanation, History, Importance, Lab, Micros, Property, Queue, World,
 };
 
 /// The simulated time between steps.
@@ -79,18 +80,6 @@ impl Generals {
     }
 }
 
-const INVARIANTS: &[Property<Generals>] = &[
-    Property::new("agree", "Loyal lieutenants agree")
-        .description("All loyal lieutenants make the same decision.")
-        .check(|world| narration::describe_disagreement(world).map_or(Ok(()), violated)),
-    Property::new("obey", "A loyal commander is obeyed")
-        .description("If the commander is loyal, every loyal lieutenant follows its order.")
-        .check(|world| narration::describe_disobedience(world).map_or(Ok(()), violated))
-        .skip_reason(|world: &Generals| {
-            (!world.execution.params.is_loyal(P)).then_some("The commander is a traitor.")
-        }),
-];
-
 impl World for Generals {
     type Scheduled = ();
     type Event = Event;
@@ -158,23 +147,12 @@ impl World for Generals {
         }
     }
 
-    fn outcome(&self) -> Option<String> {
-        let violation = narration::describe_disobedience(self)
-            .or_else(|| narration::describe_disagreement(self));
-        violation.or_else(|| narration::describe_agreement(self))
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain(&history.start().execution.params))
     }
 
     fn properties() -> &'static [Property<Self>] {
-        INVARIANTS
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        let world = history.world_at(at);
-        match (world.disobedient_lieutenant(), world.disagreement()) {
-            (Some(_), _) => &["obey"],
-            (None, Some(_)) => &["agree"],
-            (None, None) => &[],
-        }
+        invariants::ALL
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {

@@ -18,6 +18,7 @@ use self::layout::Layout;
 pub use self::messages::link_of_target;
 use self::moment::{Report, Verdict};
 use super::Generals;
+use super::outcome::Outcome;
 use super::params::{General, Order, P, Params, name};
 
 /// The color of traitors.
@@ -33,7 +34,8 @@ pub fn draw(history: &History<Generals>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.world_at(at);
     let params = &world.execution().params;
     let layout = Layout::new(canvas, params);
-    let mut scene = Scene::new(canvas, wording::description(&world));
+    let explanation = Outcome::at(history, at).explain(params);
+    let mut scene = Scene::new(canvas, wording::description(explanation.headline, &world));
 
     commander(&mut scene, layout, params);
     for general in params.lieutenants() {
@@ -41,7 +43,7 @@ pub fn draw(history: &History<Generals>, at: Micros, canvas: Canvas) -> Scene {
     }
     messages::draw(&mut scene, layout, &world, at);
 
-    if let Some(text) = wording::callout(&world) {
+    if let Some(text) = explanation.callout {
         scene.add("callout", Callout::new(&text, layout.callout(), canvas.bounds().width()));
     }
     scene

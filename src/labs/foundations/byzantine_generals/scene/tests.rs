@@ -83,3 +83,8 @@ fn tallies_match_the_decisions() {
         }
     }
 }
+
+#[test]
+fn a_lie_that_is_never_sent_is_not_said_to_fail() {
+    assert!(final_text("scenario=three;rounds=1", "callout").starts_with("No traitor lies"));
+}

@@ -9,9 +9,8 @@ use super::{general_tone, messages, order_tone, person, verdict_tone, wording};
 use crate::byzantine_generals::Generals;
 use crate::byzantine_generals::params::{A, B, General, P, name};
 
-const NO_TWIN: &str =
-    "This view needs three generals, one traitor, and a commander that sends a message to a.";
-const TITLES: [&str; 2] = ["Run 1: b lies", "Run 2: p lies"];
+const NO_TWIN: &str = "This view needs three generals, and one traitor who sends a message to a.";
+const TITLES: [&str; 2] = ["Run 1: traitor b", "Run 2: traitor p"];
 
 /// Draws the run and its twin as of `at`.
 pub fn draw(history: &History<Generals>, at: Micros, canvas: Canvas) -> Scene {

@@ -1,10 +1,8 @@
 //! The scene's text.
 
-use hb_sim::World as _;
-
 use super::moment::{self, Report, Verdict};
 use crate::byzantine_generals::Generals;
-use crate::byzantine_generals::params::{General, Order, P, Params, Tiebreaker, name};
+use crate::byzantine_generals::params::{General, Order, P, Params, name};
 
 /// Returns a general's name with its role and loyalty, from the longest form to the shortest.
 pub(super) fn names(params: &Params, general: General) -> [String; 3] {
@@ -59,75 +57,18 @@ pub(super) fn decision(order: Order, verdict: Verdict) -> (&'static str, &'stati
     (mark, action)
 }
 
-/// Returns why the run ended as it did, once it has.
-pub(super) fn callout(world: &Generals) -> Option<String> {
-    if !world.is_finished() {
-        return None;
-    }
-    let params = &world.execution().params;
-
-    if let Some(decision) = world.disobedient_lieutenant() {
-        let name = name(decision.general);
-        return Some(if decision.attack == decision.retreat {
-            let votes = decision.attack;
-            format!(
-                "Lying ties the vote {votes}–{votes}, and a tie means {}.",
-                decision.order.as_str()
-            )
-        } else {
-            format!("For lieutenant {name}, the lies outvote the truth.")
-        });
-    }
-
-    let reason = match world.disagreement() {
-        Some(_) if params.rounds == 1 => "They split, because they never compare orders.",
-        Some(_) if params.signed => "They hold different signed orders, so they split.",
-        Some((first, _))
-            if first.attack == first.retreat && params.tiebreaker == Tiebreaker::TrustCommander =>
-        {
-            "Each sees a tie and trusts p, so they split."
-        }
-        Some(_) => "They hold different reports, so they split.",
-        None => reason_for_success(world),
-    };
-    Some(reason.to_owned())
-}
-
-fn reason_for_success(world: &Generals) -> &'static str {
-    let params = &world.execution().params;
-    let has_forgery = world.loyal_decisions().any(|decision| {
-        moment::reports(world, decision.general)
-            .any(|(_, report)| matches!(report, Report::Forged(_)))
-    });
-    let has_both_orders =
-        world.loyal_decisions().any(|decision| decision.attack > 0 && decision.retreat > 0);
-
-    if params.lies.is_empty() {
-        "No traitor lies this time, so the order holds."
-    } else if !params.is_safe() {
-        "The lie failed, but that isn’t guaranteed."
-    } else if params.signed && has_both_orders {
-        "p signed both orders, so all use the default."
-    } else if has_forgery {
-        "The lie lacks p’s signature, so it’s discarded."
-    } else if params.signed {
-        "All hold the same signed orders, so they agree."
-    } else if params.is_loyal(P) {
-        "The true reports outvote any lie."
-    } else {
-        "All hold the same reports, so they agree."
-    }
-}
-
 /// Returns the scene's text equivalent.
-pub(super) fn description(world: &Generals) -> String {
+pub(super) fn description(headline: String, world: &Generals) -> String {
     let params = &world.execution().params;
     let traitors: Vec<&str> = params.traitors.iter().map(|traitor| name(*traitor)).collect();
-    let mut sentences = vec![format!(
-        "Commander p has {} lieutenants. You play {}.",
-        params.lieutenants().len(),
-        hb_sim::join_names(&traitors)
-    )];
+    let mut sentences = vec![
+        headline,
+        format!(
+            "Commander p has {} lieutenants. You play {}.",
+            params.lieutenants().len(),
+            hb_sim::join_names(&traitors)
+        ),
+    ];
 
     for lieutenant in params.lieutenants().filter(|general| params.is_loyal(*general)) {
         let reports: Vec<String> = moment::reports(world, lieutenant)
@@ -138,6 +79,5 @@ pub(super) fn description(world: &Generals) -> String {
             sentences.push(format!("To lieutenant {}, {reports}.", name(lieutenant)));
         }
     }
-    sentences.extend(world.outcome());
     sentences.join(" ")
 }

@@ -1,0 +1,106 @@
+//! The words for each [`Outcome`].
+
+use hb_sim::{Explanation, join_names};
+
+use super::invariants::{AGREE, OBEY};
+use super::narration::explain_decision;
+use super::outcome::{Outcome, Reason};
+use super::params::{General, P, Params, name};
+use super::protocol::Decision;
+
+impl Outcome {
+    /// Words the outcome of a run with `params`.
+    pub fn explain(&self, params: &Params) -> Explanation {
+        match *self {
+            Self::Sending { round: 1 } => Explanation::new("Round 1: p gives the order."),
+            Self::Sending { round } => {
+                Explanation::new(format!("Round {round}: the lieutenants relay what they heard."))
+            }
+            Self::Deciding => Explanation::new("The rounds are over, and the lieutenants decide."),
+            Self::Disobeyed(decision) => Explanation::new(describe_disobedience(params, decision))
+                .with_callout(why_disobeyed(decision))
+                .violating(&[OBEY]),
+            Self::Split(first, second) => {
+                Explanation::new(describe_disagreement(params, first, second))
+                    .with_callout(why_split(params, first, second))
+                    .violating(&[AGREE])
+            }
+            Self::Agreed { first, ref others, reason } => {
+                Explanation::new(describe_agreement(params, first, others))
+                    .with_callout(why_agreed(params, reason))
+            }
+        }
+    }
+}
+
+/// Describes how a loyal commander was disobeyed.
+pub(super) fn describe_disobedience(params: &Params, decision: Decision) -> String {
+    format!(
+        "Loyal p ordered “{},” but {}.",
+        params.order.as_str(),
+        explain_decision(params, decision)
+    )
+}
+
+fn why_disobeyed(decision: Decision) -> String {
+    if decision.is_tie() {
+        let votes = decision.attack;
+        format!("Lying ties the vote {votes}–{votes}, and a tie means {}.", decision.order.as_str())
+    } else {
+        format!("For lieutenant {}, the lies outvote the truth.", name(decision.general))
+    }
+}
+
+/// Describes how two loyal lieutenants disagree.
+pub(super) fn describe_disagreement(params: &Params, first: Decision, second: Decision) -> String {
+    format!(
+        "Loyal lieutenants disagree: {}, but {} {}s.",
+        explain_decision(params, first),
+        name(second.general),
+        second.order.as_str()
+    )
+}
+
+const fn why_split(params: &Params, first: Decision, second: Decision) -> &'static str {
+    if params.rounds == 1 {
+        "They split, because they never compare orders."
+    } else if params.signed {
+        "They hold different signed orders, so they split."
+    } else if first.is_tie() && second.is_tie() {
+        // No other tiebreaker gives two results.
+        "Each sees a tie and trusts p, so they split."
+    } else {
+        "They hold different reports, so they split."
+    }
+}
+
+fn describe_agreement(params: &Params, first: Decision, others: &[General]) -> String {
+    let others = Vec::from_iter(others.iter().copied().map(name));
+    let suffix = match others.len() {
+        0 => String::new(),
+        1 => format!("; so does {}", join_names(&others)),
+        _ => format!("; so do {}", join_names(&others)),
+    };
+
+    let verdict = if params.is_safe() { "No lie can win here" } else { "No requirement is broken" };
+    format!("{verdict}: {}{suffix}.", explain_decision(params, first))
+}
+
+fn why_agreed(params: &Params, reason: Option<Reason>) -> &'static str {
+    let Some(reason) = reason else { return "The loyal lieutenants agree." };
+    let loyal_lieutenants = params.lieutenants().filter(|general| params.is_loyal(*general));
+
+    match reason {
+        Reason::NoLie => "No traitor lies this time, so the order holds.",
+        Reason::Luck if !params.is_loyal(P) && loyal_lieutenants.count() == 1 => {
+            "Only a is loyal, so there is nobody to split from."
+        }
+        Reason::Luck => "The lie failed, but that isn’t guaranteed.",
+        Reason::BothSigned => "p signed both orders, so all use the default.",
+        Reason::Forgery if params.is_loyal(P) => "The lie lacks p’s signature, so it’s discarded.",
+        Reason::Forgery => "A lie has a forged signature, so it’s discarded.",
+        Reason::Outvoted => "The true reports outvote any lie.",
+        Reason::SameTally if params.signed => "All hold the same signed orders, so they agree.",
+        Reason::SameTally => "All hold the same reports, so they agree.",
+    }
+}
