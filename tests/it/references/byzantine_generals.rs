@@ -41,7 +41,7 @@ fn three_generals() -> String {
     expect_eq!(results, [(2, 24), (1, 24), (8, 24)]);
     let [retreat, attack, trust] = results.map(|(won, _)| won);
     format!(
-        "the traitor wins {retreat} runs against “retreat,” {attack} against “attack,” and {trust} against “trust p”"
+        "the traitor wins {retreat} runs against “retreat,” {attack} against “attack,” and {trust} against “trust P”"
     )
 }
 

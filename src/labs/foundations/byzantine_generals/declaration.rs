@@ -26,36 +26,36 @@ pub static LAB: Lab = Lab {
 /// All scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("three", "Three generals, one lie").run("b-a=opposite").prompt(
-        "You are b, and one lie makes lieutenant a disobey a loyal commander. Add a fourth general \
+        "You are B, and one lie makes lieutenant A disobey a loyal commander. Add a fourth general \
          and see whether any lie still works.",
     ),
     Scenario::new("trust-commander", "Trusting the commander")
         .run("traitors=p;tiebreaker=trust-commander;p-b=opposite")
         .visualization("indistinguishable-runs")
         .prompt(
-            "Trusting p defeats a lying b. But now you are p, and a receives the same messages. \
+            "Trusting P defeats a lying B. But now you are P, and A receives the same messages. \
              Try to find a tiebreaker that works for both traitors and both orders.",
         ),
     Scenario::new("four", "Four generals, one traitor")
         .run("generals=4;traitors=p;p-c=opposite")
         .prompt(
-            "You are the commander. Whichever messages you change, a, b, and c end up with the \
+            "You are the commander. Whichever messages you change, A, B, and C end up with the \
              same three reports.",
         ),
     Scenario::new("signed", "Signed messages").run("signed=on;b-a=opposite").prompt(
-        "Your lie doesn’t have p’s signature, so a discards it. Play as p instead, and sign both \
+        "Your lie doesn’t have P’s signature, so A discards it. Play as P instead, and sign both \
          orders.",
     ),
     Scenario::new("equivocation", "Commander signs both orders")
         .run("traitors=p;tiebreaker=trust-commander;p-b=opposite;signed=on")
         .prompt(
-            "Two conflicting orders with your signature prove that you are the traitor, so a and b \
+            "Two conflicting orders with your signature prove that you are the traitor, so A and B \
              stop trusting you and both retreat. Turn off signatures and compare.",
         ),
     Scenario::new("accomplice", "Signed, with an accomplice")
         .run("generals=4;traitors=p-and-b;signed=on;b-a=opposite")
         .prompt(
-            "p signed a second order, and b reveals it to a when it’s too late to relay. Add a \
+            "P signed a second order, and B reveals it to A when it’s too late to relay. Add a \
              third round in the Protocol settings.",
         ),
     Scenario::new("seven", "Seven generals, two traitors")
@@ -86,8 +86,8 @@ choices! {
         Attack = ("attack", "Attack"),
         /// Number of loyal lieutenants that retreat.
         Retreat = ("retreat", "Retreat"),
-        /// 1 if a attacks, 0 if it retreats.
-        AAttacks = ("a-attacks", "a attacks"),
+        /// 1 if A attacks, 0 if it retreats.
+        AAttacks = ("a-attacks", "A attacks"),
         /// Total messages across all rounds, including forgeries.
         Messages = ("messages", "Messages"),
     }
@@ -103,7 +103,7 @@ const REFERENCES: &[Reference] = &[
     .source("Lamport, Shostak and Pease 1982, section 2")
     .expected("no tiebreaker always works")
     .measured(
-        "the traitor wins 2 runs against “retreat,” 1 against “attack,” and 8 against “trust p”",
+        "the traitor wins 2 runs against “retreat,” 1 against “attack,” and 8 against “trust P”",
     ),
     Reference::new(
         Basis::Analytic,

@@ -12,7 +12,7 @@ impl Outcome {
     /// Words the outcome of a run with `params`.
     pub fn explain(&self, params: &Params) -> Explanation {
         match *self {
-            Self::Sending { round: 1 } => Explanation::new("Round 1: p gives the order."),
+            Self::Sending { round: 1 } => Explanation::new("Round 1: P gives the order."),
             Self::Sending { round } => {
                 Explanation::new(format!("Round {round}: the lieutenants relay what they heard."))
             }
@@ -36,7 +36,7 @@ impl Outcome {
 /// Describes how a loyal commander was disobeyed.
 pub(super) fn describe_disobedience(params: &Params, decision: Decision) -> String {
     format!(
-        "Loyal p ordered “{},” but {}.",
+        "Loyal P ordered “{},” but {}.",
         params.order.as_str(),
         explain_decision(params, decision)
     )
@@ -68,7 +68,7 @@ const fn why_split(params: &Params, first: Decision, second: Decision) -> &'stat
         "They hold different signed orders, so they split."
     } else if first.is_tie() && second.is_tie() {
         // No other tiebreaker gives two results.
-        "Each sees a tie and trusts p, so they split."
+        "Each sees a tie and trusts P, so they split."
     } else {
         "They hold different reports, so they split."
     }
@@ -93,11 +93,11 @@ fn why_agreed(params: &Params, reason: Option<Reason>) -> &'static str {
     match reason {
         Reason::NoLie => "No traitor lies this time, so the order holds.",
         Reason::Luck if !params.is_loyal(P) && loyal_lieutenants.count() == 1 => {
-            "Only a is loyal, so there is nobody to split from."
+            "Only A is loyal, so there is nobody to split from."
         }
         Reason::Luck => "The lie failed, but that isn’t guaranteed.",
-        Reason::BothSigned => "p signed both orders, so all use the default.",
-        Reason::Forgery if params.is_loyal(P) => "The lie lacks p’s signature, so it’s discarded.",
+        Reason::BothSigned => "P signed both orders, so all use the default.",
+        Reason::Forgery if params.is_loyal(P) => "The lie lacks P’s signature, so it’s discarded.",
         Reason::Forgery => "A lie has a forged signature, so it’s discarded.",
         Reason::Outvoted => "The true reports outvote any lie.",
         Reason::SameTally if params.signed => "All hold the same signed orders, so they agree.",

@@ -16,8 +16,8 @@ pub(super) fn describe_broadcast(execution: &Execution, index: usize) -> Option<
 
     let action = match prefix {
         [] => "gives the order".to_owned(),
-        [_] => "relays p’s order".to_owned(),
-        [.., last] => format!("relays {}’s report of p’s order", name(*last)),
+        [_] => "relays P’s order".to_owned(),
+        [.., last] => format!("relays {}’s report of P’s order", name(*last)),
     };
     let round = broadcast.chain.len();
     let subject = display_name(&execution.params, sender);
@@ -68,15 +68,15 @@ pub(super) fn explain_decision(params: &Params, decision: Decision) -> String {
 
     let evidence = match (params.signed, max, min) {
         (true, 0, _) => "has no signed order".to_owned(),
-        (true, _, 0) => format!("has p’s signature only on “{word}”"),
-        (true, ..) => "has p’s signature on both orders".to_owned(),
+        (true, _, 0) => format!("has P’s signature only on “{word}”"),
+        (true, ..) => "has P’s signature on both orders".to_owned(),
         _ if max == min => format!("sees a {max}–{min} tie"),
         _ => format!("counts {max}–{min} for “{word}”"),
     };
 
     let connective = match params.tiebreaker {
         _ if max > min => " and",
-        Tiebreaker::TrustCommander => " and, trusting p,",
+        Tiebreaker::TrustCommander => " and, trusting P,",
         Tiebreaker::Retreat | Tiebreaker::Attack => " and, by default,",
     };
     format!("{} {evidence}{connective} {word}s", name(decision.general))

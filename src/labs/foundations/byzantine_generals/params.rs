@@ -18,9 +18,9 @@ pub const B: General = 2;
 /// The second lieutenant who can be a traitor.
 pub const C: General = 3;
 
-/// Returns a general's name: `p`, then `a` through `f`.
+/// Returns a general's name: `P`, then `A` through `F`.
 pub fn name(general: General) -> &'static str {
-    let names = ["p", "a", "b", "c", "d", "e", "f"];
+    let names = ["P", "A", "B", "C", "D", "E", "F"];
     names.get(usize::from(general)).copied().unwrap_or("?")
 }
 
@@ -169,16 +169,16 @@ impl Params {
 
     /// With three generals, returns the run in which the other general is the traitor but a
     /// receives the same messages (figures 1 and 2 of the paper). There is no such run if the
-    /// commander sends nothing to a, or b sends no oral report, since that exposes the traitor.
+    /// commander sends nothing to A, or B sends no oral report, since that exposes the traitor.
     pub fn indistinguishable_run(&self) -> Option<Self> {
         let (order, lie) = match (self.generals, self.traitors.as_slice()) {
             (3, [B]) if !self.signed && self.strategy(B, A) == Strategy::Silent => return None,
-            // A traitorous p tells b what the traitorous b told a.
+            // A traitorous P tells B what the traitorous B told A.
             (3, [B]) => (self.order, Lie { from: P, to: B, strategy: self.strategy(B, A) }),
-            // A loyal p orders what a was told, and a traitorous b relays what b was told.
+            // A loyal P orders what A was told, and a traitorous B relays what B was told.
             (3, [P]) => {
                 let opposite = self.order.opposite();
-                // Without signatures, b relays a missing order as the default.
+                // Without signatures, B relays a missing order as the default.
                 let to_b = match self.strategy(P, B) {
                     Strategy::Silent if !self.signed && self.order == Order::DEFAULT => {
                         Strategy::Truth
@@ -205,7 +205,7 @@ impl Params {
 parameters! {
     GENERALS: General = Parameter::count("generals", "Generals", (3, 7), 3)
         .group("Protocol")
-        .help("Commander p plus the lieutenants, including traitors.");
+        .help("Commander P plus the lieutenants, including traitors.");
     TRAITORS: Traitors = Parameter::choice("traitors", "Your role", Traitors::B.as_default())
         .help("The traitors you control. The loyal generals don’t know who they are.");
     SIGNED: bool = Parameter::switch("signed", "Signed messages", false)
@@ -215,48 +215,48 @@ parameters! {
         );
     ROUNDS: usize = Parameter::count("rounds", "Rounds", (1, 3), 2)
         .help(
-            "In round 1, p gives the order. In each later round, the lieutenants relay what they \
+            "In round 1, P gives the order. In each later round, the lieutenants relay what they \
              received. The protocol needs one more round than there are traitors. Without \
              signatures, a third round is also another chance to lie: with four generals, it lets \
              a single traitor win.",
         );
     ORDER: Order = Parameter::choice("order", "Commander’s order", Order::Attack.as_default())
-        .help("The order p gives when telling the truth.");
+        .help("The order P gives when telling the truth.");
     TIEBREAKER: Tiebreaker =
         Parameter::choice("tiebreaker", "Tiebreaker", Tiebreaker::Retreat.as_default())
             .help(
                 "What a lieutenant does when both orders have equal support. With signatures, a \
-                 tie proves that p is a traitor, so “trust p” falls back to “retreat.”",
+                 tie proves that P is a traitor, so “trust P” falls back to “retreat.”",
             );
-    P_A: Strategy = strategy_parameter("p-a", "p tells a").group("Messages from p");
-    P_B: Strategy = strategy_parameter("p-b", "p tells b");
-    P_C: Strategy = strategy_parameter("p-c", "p tells c");
-    P_D: Strategy = strategy_parameter("p-d", "p tells d");
-    P_E: Strategy = strategy_parameter("p-e", "p tells e");
-    P_F: Strategy = strategy_parameter("p-f", "p tells f");
-    B_A: Strategy = strategy_parameter("b-a", "b tells a").group("Messages from b");
-    B_C: Strategy = strategy_parameter("b-c", "b tells c");
-    B_D: Strategy = strategy_parameter("b-d", "b tells d");
-    B_E: Strategy = strategy_parameter("b-e", "b tells e");
-    B_F: Strategy = strategy_parameter("b-f", "b tells f");
-    C_A: Strategy = strategy_parameter("c-a", "c tells a").group("Messages from c");
-    C_B: Strategy = strategy_parameter("c-b", "c tells b");
-    C_D: Strategy = strategy_parameter("c-d", "c tells d");
-    C_E: Strategy = strategy_parameter("c-e", "c tells e");
-    C_F: Strategy = strategy_parameter("c-f", "c tells f");
+    P_A: Strategy = strategy_parameter("p-a", "P tells A").group("Messages from P");
+    P_B: Strategy = strategy_parameter("p-b", "P tells B");
+    P_C: Strategy = strategy_parameter("p-c", "P tells C");
+    P_D: Strategy = strategy_parameter("p-d", "P tells D");
+    P_E: Strategy = strategy_parameter("p-e", "P tells E");
+    P_F: Strategy = strategy_parameter("p-f", "P tells F");
+    B_A: Strategy = strategy_parameter("b-a", "B tells A").group("Messages from B");
+    B_C: Strategy = strategy_parameter("b-c", "B tells C");
+    B_D: Strategy = strategy_parameter("b-d", "B tells D");
+    B_E: Strategy = strategy_parameter("b-e", "B tells E");
+    B_F: Strategy = strategy_parameter("b-f", "B tells F");
+    C_A: Strategy = strategy_parameter("c-a", "C tells A").group("Messages from C");
+    C_B: Strategy = strategy_parameter("c-b", "C tells B");
+    C_D: Strategy = strategy_parameter("c-d", "C tells D");
+    C_E: Strategy = strategy_parameter("c-e", "C tells E");
+    C_F: Strategy = strategy_parameter("c-f", "C tells F");
 }
 
 choices! {
     /// The options for “Your role”.
     pub enum Traitors {
         /// The commander is loyal.
-        B = ("b", "lieutenant b"),
+        B = ("b", "lieutenant B"),
         /// All lieutenants are loyal.
-        P = ("p", "commander p"),
+        P = ("p", "commander P"),
         /// Two traitors who can sign for each other.
-        PAndB = ("p-and-b", "p and b"),
-        /// Two traitorous lieutenants. With three generals, there is no c.
-        BAndC = ("b-and-c", "b and c"),
+        PAndB = ("p-and-b", "P and B"),
+        /// Two traitorous lieutenants. With three generals, there is no C.
+        BAndC = ("b-and-c", "B and C"),
     }
 
     /// How a lieutenant breaks a tie between the two orders.
@@ -267,7 +267,7 @@ choices! {
         Attack = ("attack", "attack"),
         /// Follows the order received directly from the commander, unless signatures prove that the
         /// commander is a traitor.
-        TrustCommander = ("trust-commander", "trust p"),
+        TrustCommander = ("trust-commander", "trust P"),
     }
 
     /// How a traitor treats every message to one recipient. Variants are in the same order as the

@@ -97,15 +97,15 @@ const fn verdict_tone(verdict: Verdict) -> Tone {
 fn commander(scene: &mut Scene, layout: Layout, params: &Params) {
     let bounds = layout.general(P);
     let tone = general_tone(params, P);
-    scene.add("p", person(params, P, bounds));
+    scene.add("P", person(params, P, bounds));
 
     let size = layout.canvas.pick(16.0, 26.0);
     let center = bounds.above(0.25 * size);
-    scene.add("p/crown", Symbol { sign: Sign::Crown, center, size, tone });
+    scene.add("P/crown", Symbol { sign: Sign::Crown, center, size, tone });
 
     let [title, ..] = wording::names(params, P);
     let anchor = bounds.right_center().offset(layout.canvas.pick(6.0, 10.0), 0.0);
-    scene.add("p/name", Label::new(title, anchor, tone).align(Align::Start));
+    scene.add("P/name", Label::new(title, anchor, tone).align(Align::Start));
 }
 
 fn lieutenant(scene: &mut Scene, layout: Layout, world: &Generals, general: General) {

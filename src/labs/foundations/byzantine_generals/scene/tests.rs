@@ -46,14 +46,14 @@ fn twins_fit_with_either_order() {
 
 #[test]
 fn one_lie_ties_three_generals_but_not_four() {
-    assert_eq!(final_text("scenario=three", "b-a"), "lie: “order is retreat”");
-    assert_eq!(final_text("scenario=three", "a/decision"), "✗ Retreats");
-    assert_eq!(final_text("scenario=three;generals=4", "a/decision"), "✓ Attacks");
+    assert_eq!(final_text("scenario=three", "B-A"), "lie: “order is retreat”");
+    assert_eq!(final_text("scenario=three", "A/decision"), "✗ Retreats");
+    assert_eq!(final_text("scenario=three;generals=4", "A/decision"), "✓ Attacks");
 }
 
 #[test]
 fn a_holds_the_same_reports_whoever_lies() {
-    for key in ["a/report/p", "a/report/b"] {
+    for key in ["A/report/P", "A/report/B"] {
         assert_eq!(final_text("scenario=three", key), final_text("scenario=trust-commander", key));
     }
 }
@@ -61,14 +61,14 @@ fn a_holds_the_same_reports_whoever_lies() {
 #[test]
 fn reports_are_not_shown_before_they_arrive() {
     let scene = draw(&simulate("scenario=three"), Micros::from_millis(25), Canvas::Wide);
-    assert_eq!(scene.text_of("a/report/b").unwrap(), "from b");
-    assert_eq!(scene.text_of("a/decision"), None);
+    assert_eq!(scene.text_of("A/report/B").unwrap(), "from B");
+    assert_eq!(scene.text_of("A/decision"), None);
 }
 
 #[test]
 fn a_third_round_relays_the_late_signed_order() {
-    assert_eq!(final_text("scenario=accomplice", "c/report/a"), "a signed attack");
-    assert_eq!(final_text("scenario=accomplice;rounds=3", "c/report/a"), "a signed both");
+    assert_eq!(final_text("scenario=accomplice", "C/report/A"), "A signed attack");
+    assert_eq!(final_text("scenario=accomplice;rounds=3", "C/report/A"), "A signed both");
 }
 
 #[test]

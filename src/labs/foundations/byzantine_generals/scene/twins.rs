@@ -1,5 +1,5 @@
-//! A second picture: two runs with three generals, side by side. On the left b lies and on the
-//! right p lies, but lieutenant a receives the same messages in both.
+//! A second picture: two runs with three generals, side by side. On the left B lies and on the
+//! right P lies, but lieutenant A receives the same messages in both.
 
 use hb_diagram::scene::{Callout, Canvas, Group, Label, Pill, Rect, Route, Scene, Tone};
 use hb_sim::{History, Micros};
@@ -9,8 +9,8 @@ use super::{general_tone, messages, order_tone, person, verdict_tone, wording};
 use crate::byzantine_generals::Generals;
 use crate::byzantine_generals::params::{A, B, General, P, name};
 
-const NO_TWIN: &str = "This view needs three generals, and one traitor who sends a message to a.";
-const TITLES: [&str; 2] = ["Run 1: traitor b", "Run 2: traitor p"];
+const NO_TWIN: &str = "This view needs three generals, and one traitor who sends a message to A.";
+const TITLES: [&str; 2] = ["Run 1: traitor B", "Run 2: traitor P"];
 
 /// Draws the run and its twin as of `at`.
 pub fn draw(history: &History<Generals>, at: Micros, canvas: Canvas) -> Scene {
@@ -32,9 +32,9 @@ pub fn draw(history: &History<Generals>, at: Micros, canvas: Canvas) -> Scene {
 
     if let [Some(first), Some(second)] = runs.each_ref().map(|run| run.loyal_decisions().next()) {
         let text = if first == second {
-            "Both runs look the same to lieutenant a."
+            "Both runs look the same to lieutenant A."
         } else {
-            "Signatures let lieutenant a tell them apart."
+            "Signatures let lieutenant A tell them apart."
         };
         let center = panels.below((bounds.bottom - panels.bottom) / 2.0);
         scene.add("callout", Callout::new(text, center, bounds.width()));
@@ -49,21 +49,21 @@ pub fn describe(world: &Generals) -> String {
     };
     let [Some(first), Some(second)] = [&left, &right].map(|run| run.loyal_decisions().next())
     else {
-        return "a has not decided yet.".to_owned();
+        return "A has not decided yet.".to_owned();
     };
     if first != second {
-        return "With signatures, a can tell the runs apart: only p can sign a second order."
+        return "With signatures, A can tell the runs apart: only P can sign a second order."
             .to_owned();
     }
 
     let consequence = match (left.disobedient_lieutenant(), right.disagreement()) {
-        (Some(_), _) => "In run 1, that disobeys a loyal p.",
-        (None, Some(_)) => "In run 2, loyal b does the opposite.",
+        (Some(_), _) => "In run 1, that disobeys a loyal P.",
+        (None, Some(_)) => "In run 2, loyal B does the opposite.",
         _ if first.attack == first.retreat => "That works in both runs. Now try the other order.",
-        _ => "No report contradicts p, so that works.",
+        _ => "No report contradicts P, so that works.",
     };
     let action = first.order.as_str();
-    format!("The two runs look the same to a, so it {action}s in both. {consequence}")
+    format!("The two runs look the same to A, so it {action}s in both. {consequence}")
 }
 
 /// Returns the reader's run and its twin, with the loyal commander's run first.
@@ -76,7 +76,7 @@ fn twin_runs(world: &Generals) -> Option<[Generals; 2]> {
     Some(runs)
 }
 
-/// Draws one run in `area`: its generals, p's orders, and what b tells a.
+/// Draws one run in `area`: its generals, P's orders, and what B tells A.
 fn triangle(scene: &mut Scene, prefix: &str, canvas: Canvas, area: Rect, run: &Generals) {
     let params = &run.execution().params;
     let size = canvas.pick(34.0, 56.0);

@@ -64,7 +64,7 @@ pub(super) fn description(headline: String, world: &Generals) -> String {
     let mut sentences = vec![
         headline,
         format!(
-            "Commander p has {} lieutenants. You play {}.",
+            "Commander P has {} lieutenants. You play {}.",
             params.lieutenants().len(),
             hb_sim::join_names(&traitors)
         ),

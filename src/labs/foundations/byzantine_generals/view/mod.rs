@@ -1,5 +1,5 @@
 //! Visualizations for the `byzantine-generals` lab: its scene, in which the reader can flip a
-//! traitor's messages, and two runs that lieutenant a can't tell apart.
+//! traitor's messages, and two runs that lieutenant A can't tell apart.
 
 use hb_components::diagrams::scene::SceneView;
 use hb_components::layout::shell::Shell;
