@@ -26,7 +26,7 @@ async fn open(session: &Session, run: &str) {
 /// Waits until the scene's text equivalent counts this many servers.
 async fn wait_for_servers(session: &Session, count: usize) {
     let description = format!("{}?.querySelector('svg').getAttribute('aria-label')", scene::CANVAS);
-    let condition = format!("{description}.startsWith('Servers: {count}.')");
+    let condition = format!("{description}.includes('Servers: {count}.')");
     session.wait_until(&format!("the scene has {count} servers"), &condition).await;
 }
 

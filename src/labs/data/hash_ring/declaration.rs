@@ -11,6 +11,7 @@ use hb_sim::{
 /// The consistent hashing lab.
 pub static LAB: Lab = Lab {
     question: "You add a server to the cluster. How many keys have to move?",
+    version: 2,
     parameters: params::PARAMETERS,
     slowdown: 3,
     key_parameters: &[params::VNODES.id(), params::SCHEME.id()],
@@ -19,7 +20,6 @@ pub static LAB: Lab = Lab {
     initial_scenario: Some("one-point"),
     symptoms: SYMPTOMS,
     references: REFERENCES,
-    headline_invariants: Some(&["least-movement", "copy-up"]),
     nodes: max_node_id,
     node_name: |_, id| server_name(id),
     experiment: Some(|run| Box::new(BalanceExperiment::new(run))),
@@ -49,7 +49,8 @@ choices! {
         VariationPermille = ("variation-permille", "Variation (‰)"),
         /// Share of the first 10,000 keys whose replicas are all on failed nodes. Ring only.
         UnavailablePermille = ("unavailable-permille", "Unavailable keys (‰)"),
-        /// The busiest node’s share of requests for the first 10,000 keys.
+        /// The busiest node’s share of requests. The part beyond the first 10,000 keys is
+        /// estimated.
         HottestPermille = ("hottest-permille", "Hottest server (‰)"),
         /// Number of nodes that gave keys to the last changed node, or took keys from it.
         OtherServers = ("other-servers", "Other servers affected by last change"),

@@ -80,6 +80,13 @@ pub enum EventKind {
 }
 
 impl EventKind {
+    /// Returns whether this is a change of weight that `scheme` can't act on. Every scheme can
+    /// drain a node.
+    pub fn is_ignored_by(self, scheme: Scheme) -> bool {
+        matches!(self, Self::Reweighted { from: 1.., to: 1.. })
+            && matches!(scheme, Scheme::Modulo | Scheme::Jump)
+    }
+
     /// Returns whether the change gives the node more keys.
     pub fn gains_keys(self) -> bool {
         match self {
@@ -166,12 +173,10 @@ impl Event {
     /// Describes the key movement and its theoretical value.
     fn describe_movement(&self, effect: &Effect, scheme: Scheme) -> String {
         if effect.moved == Share::NONE {
-            let is_reweighted = matches!(self.kind, EventKind::Reweighted { .. });
-            return match scheme {
-                Scheme::Modulo | Scheme::Jump if is_reweighted => {
-                    "nothing moves, because this scheme ignores weights".to_owned()
-                }
-                _ => "nothing moves".to_owned(),
+            return if self.kind.is_ignored_by(scheme) {
+                "nothing moves, because this scheme ignores weights".to_owned()
+            } else {
+                "nothing moves".to_owned()
             };
         }
 

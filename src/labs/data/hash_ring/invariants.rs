@@ -5,28 +5,46 @@ use super::names::server_name;
 use super::share::{Share, format_thousands};
 use super::world::HashRing;
 use hb_sim::{Property, Violation, violated};
+use hb_theory::hashing::Scheme;
+
+pub(super) const LEAST_MOVEMENT: &str = "least-movement";
+pub(super) const LIVE_REPLICA: &str = "copy-up";
+
+pub(super) const NO_SERVER_AVAILABLE: &str = "No server is available to serve keys.";
 
 /// The invariants, in display order.
 pub(super) const ALL: &[Property<HashRing>] = &[
-    Property::new("least-movement", "Only the changed server’s keys move")
+    Property::new(LEAST_MOVEMENT, "Only the changed server’s keys move")
         .description(
             "When a server joins, leaves, fails, recovers, or is resized, no key moves between two \
              other servers.",
         )
-        .check(minimal_movement),
-    Property::new("copy-up", "Every key has a live replica")
+        .check(minimal_movement)
+        .tested_when(has_moved_keys, "No key has moved."),
+    Property::new(LIVE_REPLICA, "Every key has a live replica")
         .description(
             "At least one server that stores each key is up. Replicas are checked only for the \
              ring; every scheme needs at least one serving server.",
         )
-        .check(has_live_replica),
+        .check(has_live_replica)
+        .tested_when(has_failed_replica, "No server has failed on a ring with replicas."),
     Property::new("within-bound", "No server exceeds its load bound")
         .description(
             "No server holds more than (1 + ε) times its fair share of keys, rounded up. Only the \
              bounded-loads scheme enforces this.",
         )
-        .check(within_bound),
+        .check(within_bound)
+        .applies_when(|world| matches!(world.params().scheme, Scheme::Bounded { .. }))
+        .tested_when(|world| world.serving() > 1, "One server has all the keys."),
 ];
+
+fn has_moved_keys(world: &HashRing) -> bool {
+    world.last().and_then(|event| event.effect).is_some_and(|effect| effect.moved > Share::NONE)
+}
+
+fn has_failed_replica(world: &HashRing) -> bool {
+    world.params().scheme == Scheme::Ring && world.ring().nodes().iter().any(|node| !node.up)
+}
 
 fn minimal_movement(world: &HashRing) -> Result<(), Violation> {
     let Some(event) = world.last() else {
@@ -48,7 +66,7 @@ fn has_live_replica(world: &HashRing) -> Result<(), Violation> {
     };
 
     if event.extremes.is_none() {
-        return violated("No server is available to serve keys.");
+        return violated(NO_SERVER_AVAILABLE);
     }
 
     if event.unavailable > Share::NONE {
@@ -62,7 +80,7 @@ fn has_live_replica(world: &HashRing) -> Result<(), Violation> {
     Ok(())
 }
 
-fn within_bound(world: &HashRing) -> Result<(), Violation> {
+pub(super) fn within_bound(world: &HashRing) -> Result<(), Violation> {
     let slack = world.params().slack;
     match movement::worst_bound_violation(world.ring(), world.sample(), slack) {
         Some(BoundViolation { node, load, bound }) => violated(format!(

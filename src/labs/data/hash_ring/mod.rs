@@ -8,12 +8,16 @@
 mod declaration;
 mod event;
 mod experiment;
+mod explanation;
 mod invariants;
 mod key_counter;
+mod moment;
 mod movement;
 mod names;
 mod outcome;
 mod params;
+#[cfg(test)]
+mod random_tests;
 pub mod scene;
 mod share;
 mod tests;

@@ -56,9 +56,30 @@ impl SampledRing {
         self.keys.get_or_init(|| self.place(Popularity::Uniform))
     }
 
-    /// Like [`Self::keys`], with requests that follow the configured popularity.
+    /// Like [`Self::keys`], with the requests for all keys under the configured popularity.
     pub fn weighted_keys(&self) -> &Placement {
-        self.weighted_keys.get_or_init(|| self.place(self.params.popularity))
+        self.weighted_keys.get_or_init(|| {
+            let mut placement = self.place(self.params.popularity);
+
+            // No unsampled key is hot, so their requests spread like the keys themselves.
+            let per_sampled_key = self.unsampled_requests() / f64::from(SAMPLE_SIZE);
+            for (requests, keys) in placement.requests.iter_mut().zip(&placement.keys) {
+                *requests += per_sampled_key * *keys as f64;
+            }
+            placement
+        })
+    }
+
+    /// Returns the request rate of all the keys beyond the sample, relative to the hottest key's.
+    fn unsampled_requests(&self) -> f64 {
+        let power = match self.params.popularity {
+            Popularity::Uniform => 1.0,
+            Popularity::Zipf { exponent } => 1.0 - exponent,
+        };
+
+        // This far out, an integral matches the sum of 1/rankˢ. No option has s = 1.
+        let integral = |rank: u32| libm::pow(f64::from(rank) + 0.5, power) / power;
+        integral(self.params.keys.max(SAMPLE_SIZE)) - integral(SAMPLE_SIZE)
     }
 
     fn place(&self, popularity: Popularity) -> Placement {

@@ -87,6 +87,13 @@ impl fmt::Display for Fraction {
     }
 }
 
+/// Formats a share from 0 to 1 with about two significant digits.
+pub(super) fn percent(share: f64) -> String {
+    // Below 9.5%, a whole number would have only one digit.
+    let decimals = usize::from(share > 0.0 && share < 0.095);
+    format!("{:.decimals$}%", 100.0 * share)
+}
+
 /// Returns the greatest common divisor, using Euclid's algorithm.
 pub(super) fn gcd(a: u64, b: u64) -> u64 {
     if b == 0 { a } else { gcd(b, a % b) }

@@ -6,8 +6,8 @@ use proptest::prelude::*;
 
 use super::params::{self, SchemeKind};
 use super::*;
-use hb_sim::{Action, ActionTarget, History, Micros, Run, link};
-use hb_theory::hashing::{Node, NodeFilter, Ring};
+use hb_sim::{Action, ActionTarget, History, InvariantStatus, Micros, Run, link};
+use hb_theory::hashing::{Node, NodeFilter, Placer, Ring};
 
 hb_test_support::lab_helpers!(HashRing);
 
@@ -52,7 +52,42 @@ fn surviving_two_failures_requires_three_replicas() {
 #[test]
 fn plain_ring_exceeds_bound_unlike_bounded_loads() {
     assert_eq!(violations("scenario=bounded"), ["least-movement"]);
-    assert!(violations("scenario=bounded;scheme=ring").contains(&"within-bound"));
+
+    let ring = "scenario=bounded;scheme=ring";
+    assert!(invariants::within_bound(simulate(ring).last()).is_err());
+    assert_eq!(invariant_status(ring, "within-bound"), InvariantStatus::NotApplicable);
+}
+
+#[test]
+fn the_hottest_share_counts_requests_beyond_the_sample() {
+    let history =
+        simulate("scenario=hot-key;nodes=200;vnodes=100;keys=1000000;popularity=zipf-0.99");
+    let world = history.last();
+    let Params { scheme, keys, popularity, .. } = *world.params();
+
+    let requests = Placer::new(scheme, world.ring(), keys, popularity).finish().requests;
+    let counted = requests.iter().copied().fold(0.0, f64::max) / requests.iter().sum::<f64>();
+
+    assert!((world.hottest_share() - counted).abs() < 0.001, "{counted}");
+}
+
+#[test]
+fn modulo_ignores_a_change_of_weight() {
+    let callout = explanation_of("scenario=modulo;do=1s:weigh:n1:200%;at=end").callout.unwrap();
+    assert_eq!(callout, "No keys move: this scheme ignores weights.");
+}
+
+#[test]
+fn only_a_recovery_brings_back_keys_with_no_live_replica() {
+    let unavailable = |actions| {
+        let link = format!("scenario=one-point;keys=500;replicas=1;do=1s:fail:n2{actions}");
+        metric(&link, Metric::UnavailablePermille)
+    };
+
+    assert!(unavailable("") > 0);
+    assert_eq!(unavailable(",2s:remove:n2"), unavailable(""));
+    assert_eq!(unavailable(",2s:add:100%"), unavailable(""));
+    assert_eq!(unavailable(",2s:add:100%,3s:recover:n2"), 0);
 }
 
 #[test]

@@ -6,11 +6,14 @@ use super::declaration::{
     ADD_ACTION, FAIL_ACTION, LAB, RECOVER_ACTION, REMOVE_ACTION, RESIZE_ACTION,
 };
 use super::event::{Event, EventKind, Extremes, NO_NODE, Rejection};
-use super::movement::{self, Effect, SampledRing};
+use super::moment::{Focus, Moment};
+use super::movement::{self, Effect, SAMPLE_SIZE, SampledRing};
 use super::params::{Params, max_node_id};
 use super::share::Share;
-use super::{Metric, invariants, outcome};
-use hb_sim::{Action, Config, EventClass, History, Lab, Micros, Property, Queue, World, cast};
+use super::{Metric, explanation, invariants};
+use hb_sim::{
+    Action, Config, EventClass, Explanation, History, Lab, Micros, Property, Queue, World, cast,
+};
 use hb_theory::hashing::{Node, NodeFilter, Placement, Ring, Scheme};
 
 /// The lab's world. Large data is shared, so cloning is cheap.
@@ -26,6 +29,9 @@ pub struct HashRing {
     last: Option<Event>,
     /// The ring before the last event, if that event changed it.
     before: Option<Arc<SampledRing>>,
+    /// Earlier rings whose points changed while some keys had no live replica. Nothing could copy
+    /// those keys, so they wait for one of their old servers to recover.
+    stranded: Vec<Arc<Ring>>,
 }
 
 /// The only scheduled event: the start of the run.
@@ -127,6 +133,12 @@ impl HashRing {
         if node.up {
             return self.reject(node.id, Rejection::Up);
         }
+
+        for ring in &mut self.stranded {
+            Arc::make_mut(ring).set_up(node.id, true);
+        }
+        self.stranded.retain(|ring| ring.nodes().iter().any(|node| !node.up));
+
         self.change(node.id, EventKind::Recovered, |ring| {
             ring.set_up(node.id, true);
         })
@@ -142,6 +154,12 @@ impl HashRing {
 
     /// Applies `change` to the ring and returns an event recording the key movement.
     fn change(&mut self, node: u16, kind: EventKind, change: impl FnOnce(&mut Ring)) -> Event {
+        let changes_points = !matches!(kind, EventKind::Failed | EventKind::Recovered);
+        let has_points = self.ring().points().next().is_some();
+        if changes_points && has_points && self.share_on_down_servers() > Share::NONE {
+            self.stranded.push(self.shared_ring());
+        }
+
         let mut ring = self.ring().clone();
         change(&mut ring);
         let after = SampledRing::new(self.params, ring);
@@ -158,18 +176,47 @@ impl HashRing {
         self.make_event(node, EventKind::Rejected(rejection), None)
     }
 
-    fn make_event(&self, node: u16, kind: EventKind, effect: Option<Effect>) -> Event {
-        let unavailable = match self.params.scheme {
+    /// Returns the current ring, and each earlier one that still places some keys' replicas.
+    pub fn replica_rings(&self) -> impl Iterator<Item = &Ring> {
+        self.stranded.iter().map(|ring| &**ring).chain([self.ring()])
+    }
+
+    /// Returns whether a hash has no live replica. Only the plain ring has replicas.
+    pub fn is_lost(&self, hash: u64) -> bool {
+        let is_lost_on = |ring: &Ring| {
+            let replicas = ring.owners(hash, self.params.replicas, NodeFilter::All);
+            ring.owner(hash, NodeFilter::Up).is_none_or(|owner| !replicas.contains(&owner))
+        };
+        self.params.scheme == Scheme::Ring && self.replica_rings().any(is_lost_on)
+    }
+
+    /// Returns the share of keys that the current ring places only on servers that are down.
+    fn share_on_down_servers(&self) -> Share {
+        match self.params.scheme {
             Scheme::Ring => {
                 movement::unavailable_share(self.ring(), self.params.keys, self.params.replicas)
             }
             _ => Share::NONE,
-        };
+        }
+    }
+
+    /// Returns the share of sampled keys with no live replica.
+    fn unavailable_share(&self) -> Share {
+        if self.stranded.is_empty() {
+            return self.share_on_down_servers();
+        }
+
+        let keys = u64::from(self.params.keys.min(SAMPLE_SIZE));
+        let lost = (0..keys).filter(|key| self.is_lost(self.ring().hash(*key)));
+        Share::from_ratio(lost.count() as u128, keys.into())
+    }
+
+    fn make_event(&self, node: u16, kind: EventKind, effect: Option<Effect>) -> Event {
         Event {
             node,
             kind,
             effect,
-            unavailable,
+            unavailable: self.unavailable_share(),
             extremes: self.extremes(),
             nodes: self.ring().nodes().to_vec(),
         }
@@ -201,7 +248,7 @@ impl HashRing {
         node_shares.filter(|(node, _)| node.is_serving()).map(|(_, share)| share).collect()
     }
 
-    /// Returns the busiest node's share of requests for the sampled keys.
+    /// Returns the busiest node's share of requests.
     pub(super) fn hottest_share(&self) -> f64 {
         let placement = self.weighted_sample();
         let total: f64 = placement.requests.iter().sum();
@@ -241,6 +288,7 @@ impl World for HashRing {
             queue,
             last: None,
             before: None,
+            stranded: Vec::new(),
         }
     }
 
@@ -280,20 +328,27 @@ impl World for HashRing {
         Some(event)
     }
 
+    /// Resizing is offered whatever its amount, because the reader chooses that afterward.
+    fn can_apply(&self, action: &Action) -> bool {
+        match (action.kind, self.node(action.on.node())) {
+            (ADD_ACTION, _) => self.next_free_id().is_some(),
+            (FAIL_ACTION, Some(node)) => node.up,
+            (RECOVER_ACTION, Some(node)) => !node.up,
+            (REMOVE_ACTION | RESIZE_ACTION, Some(_)) => true,
+            _ => false,
+        }
+    }
+
     fn describe(&self, event: &Event) -> String {
         event.describe(&self.params)
     }
 
-    fn outcome(&self) -> Option<String> {
-        outcome::outcome(self)
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        Some(explanation::explain(&Moment::new(&history.world_at(at), &Focus::Example)))
     }
 
     fn properties() -> &'static [Property<Self>] {
         invariants::ALL
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        outcome::covered_invariants(&history.world_at(at))
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {

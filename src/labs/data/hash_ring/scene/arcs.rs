@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use hb_theory::hashing::Ring;
 
-use super::moment::turns;
+use crate::hash_ring::moment::turns;
 
 /// A ring with more points than this is sampled in this many equal slices, which keeps the page
 /// small. A slice is about as wide as the ring's line is thick.

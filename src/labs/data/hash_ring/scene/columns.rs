@@ -4,10 +4,10 @@
 use hb_diagram::scene::{Callout, Canvas, Dot, Label, Link, Pill, Point, Rect, Route, Scene, Tone};
 use hb_theory::hashing::Node;
 
-use super::moment::{Lookup, Moment, Side};
 use super::{
     KEY_RADIUS_PER_PITCH, TARGET_SIZE, add_target, server_bounds, server_icon, server_tone, wording,
 };
+use crate::hash_ring::moment::{Lookup, Moment, Side};
 use crate::hash_ring::names::server_name;
 
 /// With more servers than this, only those that matter to a drawn key have a column.
@@ -61,7 +61,7 @@ const WIDE: Layout = Layout {
 };
 
 /// Adds the whole picture to an empty scene.
-pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, canvas: Canvas) {
+pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, callout: &str, canvas: Canvas) {
     let layout = canvas.pick(&NARROW, &WIDE);
     let mut painter = Painter { scene, moment, layout, columns: columns(moment, layout.columns) };
 
@@ -75,8 +75,7 @@ pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, canvas: Canvas) {
     }
 
     let center = painter.centered_at(layout.callout_y);
-    let text = wording::columns_callout(moment);
-    scene.add("callout", Callout::new(&text, center, layout.columns.width()));
+    scene.add("callout", Callout::new(callout, center, layout.columns.width()));
 }
 
 /// Divides `area` among the servers that are drawn.
@@ -103,11 +102,6 @@ struct Painter<'a> {
 impl Painter<'_> {
     fn centered_at(&self, y: f64) -> Point {
         Point::new(self.layout.columns.center().x, y)
-    }
-
-    /// Returns whether keys moved between servers that had no part in the change.
-    fn is_shuffled(&self) -> bool {
-        self.moment.change.is_some_and(|change| change.effect.has_collateral())
     }
 
     fn icon_bounds(&self, column: Rect) -> Rect {
@@ -152,7 +146,7 @@ impl Painter<'_> {
         let count = keys.len();
         let width = (count as f64 * self.layout.key_pitch).min(0.9 * column.width());
         let row = Rect::around(column.bottom_center(), width, 0.0);
-        let tone = if self.is_shuffled() { Tone::Red } else { server_tone(server.id) };
+        let tone = if self.moment.is_shuffled() { Tone::Red } else { server_tone(server.id) };
         for (index, key) in keys.into_iter().enumerate() {
             let slot = row.column(index, count);
             let radius = (KEY_RADIUS_PER_PITCH * slot.width()).max(MIN_KEY_RADIUS);
@@ -192,7 +186,7 @@ impl Painter<'_> {
         let (_, column) = *self.columns.iter().find(|(server, _)| server.id == owner)?;
         let tone = match side {
             Side::Before => Tone::Gray,
-            Side::Now if lookup.key.has_moved() && self.is_shuffled() => Tone::Red,
+            Side::Now if lookup.key.has_moved() && self.moment.is_shuffled() => Tone::Red,
             Side::Now => Tone::Ink,
         };
 
@@ -225,7 +219,7 @@ impl Painter<'_> {
         let label = match self.moment.change {
             None => Label::note(format!("Each dot is one of {total} keys"), anchor)
                 .size(self.layout.text_size),
-            Some(_) if self.is_shuffled() => {
+            Some(_) if self.moment.is_shuffled() => {
                 Label::new(format!("✗ {moved}"), anchor, Tone::Red).size(self.layout.headline_size)
             }
             Some(_) => Label::new(moved, anchor, Tone::Ink).size(self.layout.headline_size),

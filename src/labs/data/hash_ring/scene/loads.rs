@@ -5,9 +5,12 @@ use hb_diagram::scene::{
 };
 use hb_theory::hashing::Node;
 
-use super::moment::{Change, Moment};
-use super::{KEY_RADIUS_PER_PITCH, add_target, server_bounds, server_icon, server_tone, wording};
+use super::{
+    KEY_RADIUS_PER_PITCH, add_target, key_tone, server_bounds, server_icon, server_tone, wording,
+};
+use crate::hash_ring::moment::{Change, Moment};
 use crate::hash_ring::names::server_name;
+use crate::hash_ring::share::percent;
 
 /// The axis reaches at least this multiple of an even share, so that it holds still during a drag.
 const AXIS_MULTIPLE: f64 = 1.8;
@@ -95,7 +98,8 @@ pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, canvas: Canvas) {
     scene.add_first_that_fits("list", titles.map(|title| Label::new(title, anchor, Tone::Gray)));
 }
 
-/// Lays out the servers in order. If they don't all fit, it keeps the changed one and the busiest.
+/// Lays out the servers in order. If they don't all fit, it keeps the changed one, those that are
+/// down, and the busiest.
 fn rows(moment: &Moment<'_>, baseline: Option<&[f64]>, layout: &Layout) -> Vec<Row> {
     let shares = moment.shares();
     let baselines = baseline.unwrap_or(&shares);
@@ -107,7 +111,10 @@ fn rows(moment: &Moment<'_>, baseline: Option<&[f64]>, layout: &Layout) -> Vec<R
         .map(|((&server, &share), &baseline)| Row { server, bounds: layout.area, share, baseline })
         .collect();
 
-    let priority = |row: &Row| if moment.is_changed(row.server.id) { f64::MAX } else { row.share };
+    let priority = |row: &Row| {
+        let fault_bonus = if row.server.up { 0.0 } else { 1.0 };
+        if moment.is_changed(row.server.id) { f64::MAX } else { row.share + fault_bonus }
+    };
     rows.sort_by(|left, right| priority(right).total_cmp(&priority(left)));
     rows.truncate(layout.max_rows);
     rows.sort_by_key(|row| row.server.id);
@@ -164,7 +171,7 @@ impl List<'_> {
             let x = left + ((index % columns) as f64 + 0.5) * KEY_PITCH;
             let y = top + ((index / columns) as f64 + 0.5) * KEY_PITCH;
             if key.owner == id {
-                let dot = Dot::new(Point::new(x, y), radius, server_tone(id));
+                let dot = Dot::new(Point::new(x, y), radius, key_tone(self.moment, *key));
                 self.scene.add(format!("stored/{}", key.index), dot);
             } else {
                 let outline = Dot::new(Point::new(x, y), radius - 1.2, server_tone(id)).hollow();
@@ -213,7 +220,7 @@ impl List<'_> {
         let bounds = Rect::new(start.x, start.y + 3.0, row.bounds.width(), 8.0);
         self.bar(&format!("row/{id}/bar"), row, row.share, bounds);
 
-        let text = format!("{}: {}", server_name(id), wording::percent(row.share));
+        let text = format!("{}: {}", server_name(id), percent(row.share));
         let label = Label::new(text, start.offset(0.0, -7.0), server_tone(id));
         self.scene.add(format!("row/{id}/name"), label.align(Align::Start));
     }
@@ -226,8 +233,8 @@ impl List<'_> {
         let bounds = Rect { right: area.right - PERCENT_WIDTH, ..line };
         self.bar(&key, row, share, bounds);
 
-        let percent = Label::note(wording::percent(share), bounds.right_center().offset(3.0, 0.0));
-        self.scene.add(format!("{key}/share"), percent.size(12.0).align(Align::Start));
+        let label = Label::note(percent(share), bounds.right_center().offset(3.0, 0.0));
+        self.scene.add(format!("{key}/share"), label.size(12.0).align(Align::Start));
     }
 
     /// Draws a share, with a hot key's part in red.

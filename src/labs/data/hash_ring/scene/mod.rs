@@ -6,8 +6,9 @@
 mod arcs;
 mod columns;
 mod loads;
-mod moment;
 mod ring;
+mod spacing;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -16,12 +17,12 @@ use hb_diagram::scene::{Actor, Canvas, Fault, Icon, Point, Rect, Scene, Target, 
 use hb_sim::{History, Micros};
 use hb_theory::hashing::Node;
 
-use self::moment::Moment;
+pub use self::stats::{focused_stats, stats};
 use super::HashRing;
+use super::explanation::explain;
+pub use super::moment::{EXAMPLE_KEY, Focus};
+use super::moment::{Key, Moment};
 use super::names::server_name;
-
-/// The key that is looked up until the reader types another.
-pub const EXAMPLE_KEY: &str = "user:42";
 
 /// A server's height, relative to its width.
 const SERVER_ASPECT: f64 = 0.88;
@@ -32,22 +33,6 @@ const KEY_RADIUS_PER_PITCH: f64 = 0.42;
 /// The size of the area that selects a server.
 const TARGET_SIZE: f64 = 44.0;
 
-/// What the scene is about, besides the last change.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Focus {
-    /// One key that suits the run, if there is room to follow it.
-    Example,
-    /// The lookup of a key that the reader typed.
-    Key {
-        /// What the reader typed.
-        name: String,
-        /// How far the lookup has gone, from 0 at the key to 1 at its server.
-        progress: f64,
-    },
-    /// How evenly the load is spread.
-    Balance,
-}
-
 /// Draws the servers and keys as of `at`.
 pub fn draw(history: &History<HashRing>, at: Micros, canvas: Canvas) -> Scene {
     draw_focused(&history.world_at(at), &Focus::Example, canvas)
@@ -56,11 +41,14 @@ pub fn draw(history: &History<HashRing>, at: Micros, canvas: Canvas) -> Scene {
 /// Like [`draw`], for one state of the run and the given focus.
 pub fn draw_focused(world: &HashRing, focus: &Focus, canvas: Canvas) -> Scene {
     let moment = Moment::new(world, focus);
-    let mut scene = Scene::new(canvas, wording::description(&moment));
+    let explanation = explain(&moment);
+    let callout = explanation.callout.as_deref().unwrap_or_default();
+
+    let mut scene = Scene::new(canvas, wording::description(world, &explanation));
     if moment.has_ring() {
-        ring::draw(&mut scene, &moment, canvas);
+        ring::draw(&mut scene, &moment, callout, canvas);
     } else {
-        columns::draw(&mut scene, &moment, canvas);
+        columns::draw(&mut scene, &moment, callout, canvas);
     }
     scene
 }
@@ -80,6 +68,11 @@ pub fn server_tone(id: u16) -> Tone {
     const TONES: [Tone; 6] =
         [Tone::Blue, Tone::Gold, Tone::Green, Tone::Purple, Tone::Olive, Tone::Navy];
     TONES[usize::from(id.saturating_sub(1)) % TONES.len()]
+}
+
+/// Returns the color of a key's owner, or red if the key has no live replica.
+fn key_tone(moment: &Moment<'_>, key: Key) -> Tone {
+    if moment.world.is_lost(key.hash) { Tone::Red } else { server_tone(key.owner) }
 }
 
 fn server_bounds(center: Point, width: f64) -> Rect {

@@ -5,12 +5,15 @@ use std::f64::consts::TAU;
 use hb_diagram::scene::{Callout, Canvas, Dot, Group, Label, Mark, Pill, Point, Rect, Scene, Tone};
 use hb_theory::hashing::{Node, NodeFilter};
 
-use super::moment::{Change, Key, Lookup, Moment, turns};
-use super::wording::Topic;
+use super::spacing::{Gaps, Spacing};
 use super::{
-    TARGET_SIZE, add_target, arcs, loads, server_bounds, server_icon, server_tone, wording,
+    TARGET_SIZE, add_target, arcs, key_tone, loads, server_bounds, server_icon, server_tone,
+    wording,
 };
+use crate::hash_ring::moment::{Change, Key, Lookup, Moment, turns};
 use crate::hash_ring::names::server_name;
+use crate::hash_ring::outcome::Outcome;
+use crate::hash_ring::share::percent;
 use crate::hash_ring::{EventKind, Share};
 
 /// With more points than this, each is only a tick.
@@ -31,6 +34,10 @@ const SIDESTEP: f64 = 1.2;
 const DRIFT: f64 = 0.035;
 /// The distance from a server's center to just past its corner, in server widths.
 const SERVER_REACH: f64 = 0.85;
+/// The least distance between the centers of two servers, in server widths.
+const SERVER_PITCH: f64 = 1.5;
+/// The least distance between the centers of two keys, in key radii.
+const KEY_PITCH: f64 = 2.5;
 /// How far along the way from the hot key to its server each request is drawn.
 const REQUEST_PLACES: [f64; 3] = [0.3, 0.5, 0.7];
 /// The factor by which a line widens where thin arcs would otherwise be hard to see.
@@ -89,15 +96,14 @@ const WIDE: Layout = Layout {
 };
 
 /// Adds the whole picture to an empty scene.
-pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, canvas: Canvas) {
+pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, callout: &str, canvas: Canvas) {
     let has_list = canvas == Canvas::Wide || !moment.has_one_point_each();
     let mut layout = canvas.pick(if has_list { NARROW_WITH_LIST } else { NARROW }, WIDE);
     if moment.servers.len() > MAX_LARGE_ICONS {
         layout.server_width *= 0.8;
     }
 
-    let text = wording::ring_callout(moment);
-    let callout = Callout::new(&text, layout.callout_top, layout.callout_width);
+    let callout = Callout::new(callout, layout.callout_top, layout.callout_width);
     let center = layout.callout_top.offset(0.0, callout.bounds().height() / 2.0);
     let callout = callout.centered_on(center);
     let callout_bounds = callout.bounds();
@@ -106,26 +112,32 @@ pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, canvas: Canvas) {
         loads::draw(scene, moment, canvas);
     }
 
-    let topic = wording::topic(moment);
-    let hot_key = match topic {
-        Topic::Lookup(lookup) if lookup.is_hot && !moment.has_one_point_each() => Some(lookup.key),
+    let outcome = Outcome::of(moment);
+    let hot_key = match outcome {
+        Outcome::Lookup(lookup) if lookup.is_hot && !moment.has_one_point_each() => {
+            Some(lookup.key)
+        }
         _ => None,
     };
     let points = visible_points(moment);
-    let mut painter = Painter { scene, moment, canvas, layout, points, hot_key, hub_server: None };
+    let spacing = spacing(moment, &points, &layout);
+    let mut painter =
+        Painter { scene, moment, canvas, layout, points, spacing, hot_key, hub_server: None };
 
-    match (hot_key, &topic) {
+    match (hot_key, &outcome) {
         (Some(key), _) => painter.requests(key),
-        (None, Topic::Balance) if painter.has_markers() => painter.spokes(),
+        (None, Outcome::Balance) if painter.has_markers() => painter.spokes(),
         // Beside a phone's list, the key's name may need the middle of the ring.
-        (None, Topic::Lookup(_)) if has_list && canvas == Canvas::Narrow => {}
+        (None, Outcome::Lookup(_)) if has_list && canvas == Canvas::Narrow => {}
         (None, _) => painter.headline(),
     }
     painter.arcs();
     painter.points();
     painter.keys();
-    match topic {
-        Topic::Lookup(lookup) | Topic::LostKey(lookup) => painter.lookup(lookup, callout_bounds),
+    match outcome {
+        Outcome::Lookup(lookup) | Outcome::LostKey(lookup) => {
+            painter.lookup(lookup, callout_bounds);
+        }
         _ => painter.longest_move(),
     }
     painter.note();
@@ -148,6 +160,22 @@ fn visible_points(moment: &Moment<'_>) -> Vec<(u64, Node)> {
     points
 }
 
+/// Makes room for each server and key, if the keys are drawn.
+fn spacing(moment: &Moment<'_>, points: &[(u64, Node)], layout: &Layout) -> Spacing {
+    if !moment.shows_individual_keys {
+        return Spacing::default();
+    }
+
+    let circumference = TAU * layout.radius;
+    let gaps = Gaps {
+        servers: SERVER_PITCH * layout.server_width / circumference,
+        server_and_key: (SERVER_REACH * layout.server_width + layout.key_radius) / circumference,
+        keys: KEY_PITCH * layout.key_radius / circumference,
+    };
+    let servers = points.iter().map(|(hash, _)| turns(*hash));
+    Spacing::new(servers, moment.keys.iter().map(|key| turns(key.hash)), gaps)
+}
+
 /// A server whose icon has been drawn, and whose name hasn't yet.
 struct PlacedIcon {
     /// The key of the icon in the scene.
@@ -165,6 +193,7 @@ struct Painter<'a> {
     canvas: Canvas,
     layout: Layout,
     points: Vec<(u64, Node)>,
+    spacing: Spacing,
     /// The hot key, if its requests are drawn.
     hot_key: Option<Key>,
     /// The server in the middle of the ring, once it's drawn.
@@ -221,17 +250,18 @@ impl Painter<'_> {
         let is_dimmed = has_moves && (is_dense || !self.moment.has_one_point_each());
 
         for (id, spans) in owned {
-            let spans = spans.into_iter().map(|span| self.clear_of_icons(span)).collect();
+            let spans = self.spaced(spans).map(|span| self.clear_of_icons(span)).collect();
             let marks = self.ring_marks(spans, server_tone(id), width);
             let is_faint = is_dimmed || self.is_bystander(id);
             self.scene.add(format!("arcs/{id}"), if is_faint { marks.faint() } else { marks });
         }
 
         if world.last().is_some_and(|event| event.unavailable > Share::NONE) {
-            let lost = arcs::by_server(&[ring], |hash| {
-                ring.owner(hash, NodeFilter::All).filter(|_| self.moment.is_lost(hash))
+            let rings: Vec<_> = world.replica_rings().collect();
+            let lost = arcs::by_server(&rings, |hash| {
+                ring.owner(hash, NodeFilter::All).filter(|_| self.moment.world.is_lost(hash))
             });
-            let spans = lost.into_values().flatten().collect();
+            let spans = self.spaced(lost.into_values().flatten()).collect();
             self.scene.add("lost", self.ring_marks(spans, Tone::Red, 0.7 * band_width));
         } else if let Some(Change { before, .. }) = self.moment.change {
             let moved = arcs::by_server(&[before, ring], |hash| {
@@ -239,7 +269,8 @@ impl Painter<'_> {
                 owner.filter(|_| owner != before.owner(hash, NodeFilter::Up))
             });
             for (id, spans) in moved {
-                let band = self.ring_marks(spans, server_tone(id), band_width);
+                let band =
+                    self.ring_marks(self.spaced(spans).collect(), server_tone(id), band_width);
                 let band = if is_dimmed {
                     band.width(THICK_LINE_FACTOR * line_width)
                 } else {
@@ -248,6 +279,11 @@ impl Painter<'_> {
                 self.scene.add(format!("moved/{id}"), band);
             }
         }
+    }
+
+    /// Moves the ends of arcs to where their servers are drawn.
+    fn spaced(&self, spans: impl IntoIterator<Item = [f64; 2]>) -> impl Iterator<Item = [f64; 2]> {
+        spans.into_iter().map(|span| span.map(|end| self.spacing.place(end)))
     }
 
     /// Shortens an arc, so that it doesn't show through the servers at its ends.
@@ -267,7 +303,7 @@ impl Painter<'_> {
         let mut ticks = Vec::new();
         for (hash, server) in points {
             let key = format!("point/{}/{hash:x}", server.id);
-            let position = turns(hash);
+            let position = self.spacing.place(turns(hash));
 
             let is_server = has_names && self.moment.has_one_point_each();
             let icon = if is_server { self.icon(&key, position, server) } else { None };
@@ -349,6 +385,15 @@ impl Painter<'_> {
             let label = |center| Label::new(&text, center, tone).size(size);
             places_beside(icon, position, label(icon.center()).bounds()).map(label)
         });
+
+        // A short name that clears the ring is better than a full one that touches it.
+        let Layout { center, radius, .. } = self.layout;
+        let mut labels: Vec<Label> = labels.collect();
+        labels.sort_by_key(|label| {
+            let Rect { left, top, right, bottom } = label.bounds();
+            let nearest = Point::new(center.x.clamp(left, right), center.y.clamp(top, bottom));
+            center.distance_to(nearest) < radius
+        });
         self.scene.add_first_that_fits(key, labels);
     }
 
@@ -382,26 +427,9 @@ impl Painter<'_> {
         }
     }
 
-    /// Returns where a key is drawn. One that would touch a server steps back, on the same side.
+    /// Returns where a key is drawn.
     fn key_position(&self, key: Key) -> f64 {
-        let position = turns(key.hash);
-        if !self.moment.shows_individual_keys {
-            return position;
-        }
-
-        let Layout { radius, server_width, key_radius, .. } = self.layout;
-        let clearance = (SERVER_REACH * server_width + key_radius) / (TAU * radius);
-
-        // Each offset is the shorter way around the ring, from −0.5 to 0.5 turns.
-        let offsets = self
-            .points
-            .iter()
-            .map(|(hash, _)| (position - turns(*hash) + 0.5).rem_euclid(1.0) - 0.5);
-        let nearby: Vec<f64> = offsets.filter(|offset| offset.abs() < 2.0 * clearance).collect();
-        match nearby[..] {
-            [offset] if offset.abs() < clearance => position - offset + clearance.copysign(offset),
-            _ => position,
-        }
+        self.spacing.place(turns(key.hash))
     }
 
     fn keys(&mut self) {
@@ -410,7 +438,7 @@ impl Painter<'_> {
         }
         for key in &self.moment.keys {
             let center = self.on_ring(self.key_position(*key));
-            let dot = Dot::new(center, self.layout.key_radius, server_tone(key.owner));
+            let dot = Dot::new(center, self.layout.key_radius, key_tone(self.moment, *key));
             self.scene.add(format!("key/{}", key.index), dot);
         }
     }
@@ -419,7 +447,7 @@ impl Painter<'_> {
     fn lookup(&mut self, lookup: &Lookup, callout: Rect) {
         let position = self.key_position(lookup.key);
         let center = self.on_ring(position);
-        let is_red = lookup.is_hot || self.moment.is_lost(lookup.key.hash);
+        let is_red = lookup.is_hot || self.moment.world.is_lost(lookup.key.hash);
         let tone = if is_red { Tone::Red } else { Tone::Ink };
         let radius = self.layout.key_radius;
 
@@ -485,7 +513,7 @@ impl Painter<'_> {
     fn requests(&mut self, key: Key) {
         let Layout { key_radius, band_width, .. } = self.layout;
         let Some(server) = self.moment.world.node(key.owner) else { return };
-        let share = wording::percent(self.moment.share_of(server.id));
+        let share = percent(self.moment.share_of(server.id));
         let hub = self.hub(server, format!("{share} of load"), Tone::Red);
 
         let source = self.on_ring(turns(key.hash));
@@ -521,7 +549,7 @@ impl Painter<'_> {
             return;
         }
 
-        let start = turns(key.hash);
+        let start = self.key_position(key);
         let end = start + length / circumference;
         let behind = center.on_circle(lookup_radius, end - MIN_ARROW_LENGTH / circumference);
         let arrow = Mark::arcs(center, lookup_radius, [[start, end - ARROW_TIP_TURNS]], tone)
@@ -533,7 +561,8 @@ impl Painter<'_> {
     /// Returns the turns clockwise from a key to the next point of its owner.
     fn distance_to_owner(&self, key: Key) -> Option<f64> {
         let own = self.points.iter().filter(|(_, server)| server.id == key.owner);
-        own.map(|(hash, _)| hash.wrapping_sub(key.hash)).min().map(turns)
+        let distance = turns(own.map(|(hash, _)| hash.wrapping_sub(key.hash)).min()?);
+        Some(self.spacing.place(turns(key.hash) + distance) - self.key_position(key))
     }
 
     /// Fills the middle of the ring with the rule, or with the result of the last change.

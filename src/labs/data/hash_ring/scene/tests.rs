@@ -212,3 +212,18 @@ fn a_departed_server_is_drawn_off_the_ring() {
         assert!(parts.any(|(key, _)| key.starts_with("point/1/") && key.ends_with("/stem")));
     }
 }
+
+#[test]
+fn a_drained_server_is_still_up() {
+    let stats = stats(&simulate("scenario=weights"), Micros::from_millis(2_500));
+    assert_eq!(stats[0].value, "10");
+}
+
+#[test]
+fn crowded_servers_stay_on_the_ring() {
+    let history = simulate("scenario=one-point;do=1s:add:100%,2s:add:100%");
+    for canvas in Canvas::ALL {
+        let mut parts = draw(&history, history.end(), canvas).into_elements();
+        assert!(!parts.any(|(key, _)| key.starts_with("point/") && key.ends_with("/stem")));
+    }
+}

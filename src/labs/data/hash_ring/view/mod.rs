@@ -7,7 +7,6 @@ mod key_field;
 mod loads;
 mod scene_panel;
 mod snapshot;
-mod stats;
 
 use leptos::prelude::*;
 

@@ -11,7 +11,6 @@ use hb_sim::{ActionTarget, Micros};
 use leptos::prelude::*;
 
 use super::key_field::KeyField;
-use super::stats;
 use crate::hash_ring::HashRing;
 use crate::hash_ring::params::STANDARD_WEIGHT;
 use crate::hash_ring::scene::{self, Focus};
@@ -45,7 +44,7 @@ pub(super) fn visualization(player: Player<HashRing>) -> Visualization {
     let render = move || {
         let draw =
             Callback::new(move |canvas| scene::draw_focused(&world.read(), &focus.read(), canvas));
-        let stats = Memo::new(move |_| stats::measure(&world.read(), &focus.read()));
+        let stats = Memo::new(move |_| scene::focused_stats(&world.read(), &focus.read()));
         let on_select =
             Callback::new(move |id| untrack(|| toggle_failure(playback, &world.get(), id)));
 

@@ -1,15 +1,17 @@
-//! What the scene shows of one state of a run: its servers, a dozen keys, and the last change.
+//! What is drawn and explained of one state of a run: its servers, some keys, and the last change.
 
 use hb_sim::cast;
 use hb_theory::hashing::{
     Node, NodeFilter, Placement, Popularity, Rendezvous, Ring, Scheme, jump, modulo,
 };
 
-use super::{EXAMPLE_KEY, Focus};
-use crate::hash_ring::movement::{Effect, serving};
-use crate::hash_ring::names::{key_index, key_name};
-use crate::hash_ring::share::gcd;
-use crate::hash_ring::{EventKind, HashRing};
+use super::movement::{Effect, serving};
+use super::names::{key_index, key_name};
+use super::share::gcd;
+use super::{EventKind, HashRing};
+
+/// The key that is looked up until the reader types another.
+pub const EXAMPLE_KEY: &str = "user:42";
 
 /// The number of keys that are drawn.
 const DRAWN_KEYS: u8 = 12;
@@ -23,6 +25,22 @@ const MAX_SERVERS_FOR_KEYS: usize = 6;
 const MAX_NAME_LENGTH: usize = 10;
 /// Every number of servers up to six divides this, so a short hash holds still as those change.
 const SHORT_HASH_RANGE: u64 = 60;
+
+/// What the scene is about, besides the last change.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Focus {
+    /// One key that suits the run, if there is room to follow it.
+    Example,
+    /// The lookup of a key that the reader typed.
+    Key {
+        /// What the reader typed.
+        name: String,
+        /// How far the lookup has gone, from 0 at the key to 1 at its server.
+        progress: f64,
+    },
+    /// How evenly the load is spread.
+    Balance,
+}
 
 /// One side of the last change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -269,12 +287,9 @@ impl<'a> Moment<'a> {
         Some(one_point_ring(self.world)?.shares(NodeFilter::Up))
     }
 
-    /// Returns whether every replica of a hash is on a server that is down.
-    pub fn is_lost(&self, hash: u64) -> bool {
-        let params = self.world.params();
-        let replicas = self.world.ring().owners(hash, params.replicas, NodeFilter::All);
-        let is_down = |id: &u16| self.world.node(*id).is_some_and(|server| !server.up);
-        params.scheme == Scheme::Ring && replicas.iter().all(is_down)
+    /// Returns whether keys moved between servers that had no part in the change.
+    pub fn is_shuffled(&self) -> bool {
+        self.change.is_some_and(|change| change.effect.has_collateral())
     }
 
     /// Returns the share of all requests that are for the most popular key.

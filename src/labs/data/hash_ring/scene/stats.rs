@@ -1,15 +1,25 @@
 //! The numbers under the scene, which are about all the keys and not only the drawn ones.
 
 use hb_diagram::scene::{Stat, Tone};
+use hb_sim::{History, Micros};
 use hb_theory::hashing::Scheme;
 
-use crate::hash_ring::scene::{self, Focus};
+use super::{Focus, describe_busiest};
 use crate::hash_ring::{HashRing, outcome};
 
-/// Returns two numbers for one state of the run.
-pub(super) fn measure(world: &HashRing, focus: &Focus) -> Vec<Stat> {
-    let servers = Stat::new("Servers up", world.serving().to_string(), Tone::Ink);
-    let busiest = Stat::new("Busiest server", scene::describe_busiest(world, focus), Tone::Ink);
+/// Returns two numbers for the run as of `at`.
+pub fn stats(history: &History<HashRing>, at: Micros) -> Vec<Stat> {
+    focused_stats(&history.world_at(at), &Focus::Example)
+}
+
+/// Like [`stats()`], for one state of the run and the given focus.
+pub fn focused_stats(world: &HashRing, focus: &Focus) -> Vec<Stat> {
+    let total = world.ring().nodes().len();
+    let up = world.ring().nodes().iter().filter(|server| server.up).count();
+    let count = if up < total { format!("{up} of {total}") } else { up.to_string() };
+
+    let servers = Stat::new("Servers up", count, Tone::Ink);
+    let busiest = Stat::new("Busiest server", describe_busiest(world, focus), Tone::Ink);
     modulo_and_ring(world).unwrap_or_else(|| vec![servers, busiest])
 }
 
