@@ -41,7 +41,7 @@ fn typed_text_merges_and_survives_undo_and_links() {
 
         session.wait_for_text(".crdt-head", "offline").await;
 
-        // The merge arrives while n2 is in the middle of a composition.
+        // The merge arrives while phone B is in the middle of a composition.
         place_caret(&session, 1, 1).await;
         let composition = json!({ "text": "にほん", "selectionStart": 3, "selectionEnd": 3 });
         session.devtools("Input.imeSetComposition", composition).await;

@@ -9,6 +9,7 @@ use serde::Serialize;
 
 use super::params::CartKind;
 use super::state::{MAX_PHONES, Value, VectorClock, format_vector};
+use hb_sim::prose::machine_letter;
 use hb_theory::clocks::vector;
 
 /// The items that a cart can hold.
@@ -39,7 +40,7 @@ pub enum Cart {
 }
 
 impl Cart {
-    /// Creates a cart of type `kind` holding `items`, as if n1 had added them and all phones had
+    /// Creates a cart of type `kind` holding `items`, as if A had added them and all phones had
     /// synced.
     pub fn new(kind: CartKind, items: Items) -> Self {
         match kind {
@@ -141,7 +142,7 @@ impl Cart {
             }
             Self::GSet(items) => vec![set(items)],
             Self::TwoPhaseSet(added, removed) => {
-                vec![format!("A = {}", set(added)), format!("R = {}", set(removed))]
+                vec![format!("added {}", set(added)), format!("removed {}", set(removed))]
             }
             Self::MvRegister(siblings) => {
                 let line = |(items, seen): &(Items, VectorClock)| {
@@ -206,9 +207,10 @@ fn unless_superseded(
     })
 }
 
-/// Formats an item's tags, such as `milk (n1,1)`. Returns `None` if it has no tags.
+/// Formats an item's tags, such as `milk (A,1)`. Returns `None` if it has no tags.
 fn format_tags(name: &str, tags: &VectorClock) -> Option<String> {
-    let tags = (1..).zip(tags).filter(|(_, tag)| **tag > 0);
-    let tags: Vec<String> = tags.map(|(origin, tag)| format!("(n{origin},{tag})")).collect();
+    let tags = (0..).zip(tags).filter(|(_, tag)| **tag > 0);
+    let tags: Vec<String> =
+        tags.map(|(origin, tag)| format!("({},{tag})", machine_letter(origin))).collect();
     (!tags.is_empty()).then(|| format!("{name} {}", tags.join(" ")))
 }

@@ -1,5 +1,6 @@
 //! Declaration of the `crdt` lab: scenarios, metrics, and reference results.
 
+use super::narration::node_letter;
 use super::world::Crdt;
 use super::{params, protocol, typing};
 use hb_sim::model_check::Limits;
@@ -24,6 +25,7 @@ pub static LAB: Lab = Lab {
     metrics: Metric::OPTIONS.split_at(Metric::MilkRemovedLast as usize).0,
     references: REFERENCES,
     nodes: |config| config.get(params::PHONES),
+    node_name: |_, node| format!("Phone {}", node_letter(node)),
     uses_seed: false,
     ..Lab::new::<Crdt>(
         "crdt",
@@ -91,7 +93,7 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("likes", "Concurrent likes")
         .run("do=10ms:line,20ms:add:n1:3,30ms:add:n2:2,40ms:line")
         .prompt(
-            "A post has 10 likes. During a partition, n1 gets 3 more and n2 gets 2. Find a merge \
+            "A post has 10 likes. During a partition, A gets 3 more and B gets 2. Find a merge \
              that gives 15, even if you resend the last message.",
         ),
     Scenario::new("duplicate-message", "Duplicate message")
@@ -100,7 +102,7 @@ const SCENARIOS: &[Scenario] = &[
              50ms:repeat:n1-n2",
         )
         .prompt(
-            "Both phones showed 15 until n1’s +3 was delivered again. Try the same messages with a \
+            "Both phones showed 15 until A’s +3 was delivered again. Try the same messages with a \
              G-counter.",
         ),
     Scenario::new("relay", "Three-phone relay")
@@ -110,14 +112,14 @@ const SCENARIOS: &[Scenario] = &[
         )
         .visualization("steps")
         .prompt(
-            "n1 and n3 received the same edits by different routes, yet they disagree. Find the \
-             merges where the route doesn’t matter.",
+            "Phones A and C received the same edits by different routes, yet they disagree. Find \
+             the merges where the route doesn’t matter.",
         ),
     Scenario::new("cart", "Deleted item reappears")
         .run("data=cart;do=10ms:line,20ms:take-eggs:n1,30ms:put-bread:n2,40ms:line")
         .prompt(
-            "n1 removed the eggs while n2 added bread. Find a cart type that keeps the eggs out, \
-             then try adding them back.",
+            "Phone A removed the eggs while B added bread. Find a cart type that keeps the eggs \
+             out, then try adding them back.",
         ),
     Scenario::new("add-and-remove", "Concurrent add and remove")
         .run(
@@ -126,14 +128,14 @@ const SCENARIOS: &[Scenario] = &[
         )
         .visualization("replicas")
         .prompt(
-            "n1 removed the milk while n2 added it again. Compare n2’s tag with what n1 has seen, \
-             then heal the partition.",
+            "Phone A removed the milk while B added it again. Compare B’s tag with what A has \
+             seen, then heal the partition.",
         ),
     Scenario::new("text", "Offline text editing")
         .run("data=note;input=4:4:tea,8:0:_20and_20jam;do=10ms:line,20ms:type:n1:1,30ms:type:n2:2")
         .visualization("replicas")
         .prompt(
-            "While offline, n1 replaced “milk” and n2 typed after it. Type anything on both \
+            "While offline, A replaced “milk” and B typed after it. Type anything on both \
              phones, then heal the partition. What goes wrong without tombstones?",
         ),
     Scenario::new("interleaving", "Interleaved words")
@@ -143,8 +145,8 @@ const SCENARIOS: &[Scenario] = &[
         )
         .visualization("replicas")
         .prompt(
-            "n1 typed “red” while n2 typed “tin.” The phones converged, but on nonsense. Find a \
-             text type that keeps each word together.",
+            "Phone A typed “red” while B typed “tin.” The phones converged, but on nonsense. Find \
+             a text type that keeps each word together.",
         ),
     Scenario::new("backward", "Words typed backward")
         .run(
@@ -173,12 +175,12 @@ const SCENARIOS: &[Scenario] = &[
              40ms:line",
         )
         .prompt(
-            "Each phone saw €100 and allowed an €80 withdrawal. The PN-counter lost nothing, but \
+            "Each phone saw $100 and allowed an $80 withdrawal. The PN-counter lost nothing, but \
              no merge can get the money back.",
         ),
     Scenario::new("escrow", "Bounded counter").run("scenario=account;counter=bounded").prompt(
-        "n1 may spend €60 and n2 may spend €40, so both rejected an €80 withdrawal. Have n2 give \
-         20 to n1, and withdraw again. Can you overdraw the account?",
+        "Phone A may spend $60 and B may spend $40, so both rejected an $80 withdrawal. Have B \
+         give 20 to A, and withdraw again. Can you overdraw the account?",
     ),
 ];
 
@@ -192,16 +194,16 @@ const SYMPTOMS: &[Symptom] = &[
         .observation("A union of two carts can’t distinguish “removed” from “not yet added.”"),
     Symptom::new("Balance is negative even though every withdrawal was checked")
         .run("scenario=account")
-        .observation("Two replicas each allow an €80 withdrawal from the same €100."),
+        .observation("Two replicas each allow an $80 withdrawal from the same $100."),
 ];
 
 choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
-        /// The integer part of n1’s count, or the number of its items or characters.
-        N1Value = ("n1-value", "Value on n1"),
-        /// The integer part of n2’s count, or the number of its items or characters.
-        N2Value = ("n2-value", "Value on n2"),
+        /// The integer part of A’s count, or the number of its items or characters.
+        N1Value = ("n1-value", "Value on A"),
+        /// The integer part of B’s count, or the number of its items or characters.
+        N2Value = ("n2-value", "Value on B"),
         /// Number of phones whose cart contains milk.
         CartsWithMilk = ("carts-with-milk", "Carts with milk"),
         /// 1 if the last edit to the milk was a remove. Rejected edits don’t count.

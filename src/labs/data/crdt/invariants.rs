@@ -3,41 +3,61 @@
 
 use super::cart::item_names;
 use super::counter::SCALE;
-use super::narration::{describe_value, disagreement_summary};
+use super::explanation::explain_overdraft;
+use super::narration::describe_value;
+use super::outcome::Overdraft;
 use super::replicas::Replicas;
 use super::state::{DataKind, Edit, Value, VectorClock};
+use hb_sim::prose::machine_letter;
 use hb_sim::{Property, join_names, violated};
+
+pub(super) const CONVERGES: &str = "converges";
+pub(super) const COUNTS_ONCE: &str = "counts-once";
+pub(super) const NOT_OVERDRAWN: &str = "not-overdrawn";
 
 /// Returns the invariants, in display order.
 pub(super) const fn all<W: AsRef<Replicas>>() -> [Property<W>; 3] {
     [
-        Property::new("converges", "Replicas converge")
+        Property::new(CONVERGES, "Replicas converge")
             .description(
                 "Phones that have received the same edits show the same value, regardless of \
                  delivery order or duplicates.",
             )
-            .check(|world: &W| divergence(world.as_ref()).map_or(Ok(()), violated)),
-        Property::new("counts-once", "Every edit counts exactly once")
+            .check(|world: &W| divergence(world.as_ref()).map_or(Ok(()), violated))
+            .tested_when(|world| share_edits(world.as_ref()), "No two phones have the same edits."),
+        Property::new(COUNTS_ONCE, "Every edit counts exactly once")
             .description(
                 "A count equals the sum of the edits its phone has received. An item is in the \
                  cart if it was added and no phone that saw that add removed it.",
             )
             .check(|world: &W| wrong_value(world.as_ref()).map_or(Ok(()), violated))
-            .skip_reason(|world: &W| {
-                let is_text = world.as_ref().data().is_text();
-                is_text.then_some("This applies only to counters and carts.")
-            }),
-        Property::new("not-overdrawn", "Balance is never negative")
+            .applies_when(|world| !world.as_ref().data().is_text())
+            .tested_when(|world| has_merged(world.as_ref()), "No phone has received an edit."),
+        Property::new(NOT_OVERDRAWN, "Balance is never negative")
             .description(
                 "The balance never drops below zero. Each phone checks it before allowing a \
                  withdrawal.",
             )
             .check(|world: &W| overdraft(world.as_ref()).map_or(Ok(()), violated))
-            .skip_reason(|world: &W| {
-                let is_account = world.as_ref().data() == DataKind::Account;
-                (!is_account).then_some("This run has no account.")
-            }),
+            .applies_when(|world| world.as_ref().data() == DataKind::Account)
+            .tested_when(
+                |world| world.as_ref().edits().iter().any(EditRecord::is_decrement),
+                "No phone has accepted a withdrawal.",
+            ),
     ]
+}
+
+/// Returns whether two phones have the same edits, and at least one.
+fn share_edits(replicas: &Replicas) -> bool {
+    let versions = || replicas.phones().iter().map(|phone| phone.version);
+    let mut edited = versions().filter(|version| *version != VectorClock::default());
+    edited.any(|version| versions().filter(|other| *other == version).count() > 1)
+}
+
+/// Returns whether any phone has another phone's edit.
+fn has_merged(replicas: &Replicas) -> bool {
+    let mut phones = replicas.phones().iter().enumerate();
+    phones.any(|(index, phone)| phone.version.iter().sum::<u32>() > phone.version[index])
 }
 
 /// An edit that a phone accepted, and what the phone had received by then.
@@ -60,7 +80,13 @@ impl EditRecord {
         }
     }
 
-    fn is_included_in(&self, version: VectorClock) -> bool {
+    /// Returns whether the edit lowers a counter.
+    pub fn is_decrement(&self) -> bool {
+        self.delta() < 0
+    }
+
+    /// Returns whether a phone with this version vector has the edit.
+    pub fn is_included_in(&self, version: VectorClock) -> bool {
         self.version[self.origin] <= version[self.origin]
     }
 }
@@ -85,19 +111,9 @@ pub fn expected_value(initial: Value, edits: &[EditRecord], version: VectorClock
     })
 }
 
-/// Returns the invariant ID and message for the most serious current violation, if any.
-pub fn worst_violation(replicas: &Replicas) -> Option<(&'static [&'static str], String)> {
-    let violation = |ids: &'static [&'static str], message: Option<String>| Some((ids, message?));
-    let miscounted =
-        || wrong_value(replicas).map(|message| disagreement_summary(replicas).unwrap_or(message));
-    violation(&["converges"], divergence(replicas))
-        .or_else(|| violation(&["counts-once"], miscounted()))
-        .or_else(|| violation(&["not-overdrawn"], overdraft(replicas)))
-}
-
 /// Describes two phones that have the same edits but different values, if any do.
-fn divergence(replicas: &Replicas) -> Option<String> {
-    let phones = || (1..).zip(replicas.phones());
+pub(super) fn divergence(replicas: &Replicas) -> Option<String> {
+    let phones = || (0..).zip(replicas.phones());
     let mut pairs = phones().flat_map(|left| phones().map(move |right| (left, right)));
     let ((first, left), (second, right)) = pairs.find(|((_, left), (_, right))| {
         left.version == right.version && left.state.value() != right.state.value()
@@ -105,11 +121,14 @@ fn divergence(replicas: &Replicas) -> Option<String> {
 
     let [left, right] =
         [left, right].map(|phone| replicas.data().format_value(phone.state.value()));
-    Some(format!("n{first} and n{second} received the same edits but show {left} and {right}."))
+    let [first, second] = [first, second].map(machine_letter);
+    Some(format!(
+        "Phones {first} and {second} received the same edits but show {left} and {right}."
+    ))
 }
 
 /// Describes the first phone whose count or cart doesn't match the edits it has received.
-fn wrong_value(replicas: &Replicas) -> Option<String> {
+pub(super) fn wrong_value(replicas: &Replicas) -> Option<String> {
     if replicas.data().is_text() {
         return None;
     }
@@ -157,16 +176,5 @@ fn describe_wrong_cart(actual: &Value, expected: &Value) -> String {
 
 /// Describes the first phone that shows a negative balance.
 fn overdraft(replicas: &Replicas) -> Option<String> {
-    if replicas.data() != DataKind::Account {
-        return None;
-    }
-
-    let phones = replicas.phones();
-    let index = phones.iter().position(|phone| phone.state.value().size() < 0)?;
-    let reason = if replicas.expected_value(&phones[index]).size() < 0 {
-        "each withdrawal was checked against a stale balance"
-    } else {
-        "the withdrawals were covered, but the merge miscounted"
-    };
-    Some(format!("{}: {reason}.", describe_value(replicas, index)))
+    Some(explain_overdraft(replicas, Overdraft::find(replicas)?).headline)
 }

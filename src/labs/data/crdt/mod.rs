@@ -7,12 +7,16 @@
 mod cart;
 mod counter;
 mod declaration;
+mod explanation;
 mod invariants;
 mod narration;
+mod outcome;
 pub mod params;
 mod protocol;
+#[cfg(test)]
+mod random_tests;
 mod replicas;
-mod scene;
+pub mod scene;
 mod state;
 mod tests;
 mod text;

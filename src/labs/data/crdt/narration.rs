@@ -3,30 +3,38 @@
 use std::fmt::Display;
 
 use super::cart::{Cart, ITEMS, Items};
-use super::counter::{Counter, MergeRule, SCALE};
-use super::replicas::{Event, EventKind, Merge, Phone, Replicas};
+use super::counter::{Counter, MergeRule};
+use super::replicas::{Event, EventKind, Merge, Replicas};
 use super::state::{Edit, State, Value, VectorClock, excerpt};
-use hb_sim::join_names;
+use hb_sim::prose::{count_of, machine_letter};
+
+/// Returns the letter of the phone with this node number, which starts at 1.
+pub fn node_letter(node: u16) -> String {
+    machine_letter(node.saturating_sub(1).into())
+}
 
 /// Describes a user action and each resulting merge, including the states involved.
 pub fn describe_event(replicas: &Replicas, event: &Event) -> String {
     let lead = match &event.kind {
         EventKind::Edited(origin, edit, state) => {
             format!(
-                "n{} {} and now has {}.",
-                origin + 1,
+                "Phone {} {} and now has {}.",
+                machine_letter(*origin),
                 describe_edit(edit),
                 format_state(replicas, state)
             )
         }
         EventKind::Rejected(origin, Edit::Splice(_), _) => {
-            format!("n{} has no room for more text, so it rejects the edit.", origin + 1)
+            format!(
+                "Phone {} has no room for more text, so it rejects the edit.",
+                machine_letter(*origin)
+            )
         }
         EventKind::Rejected(origin, edit, value) => {
             let verb = if replicas.is_bounded() { "has rights to" } else { "shows" };
             format!(
-                "n{} {verb} {}, so it rejects {}.",
-                origin + 1,
+                "Phone {} {verb} {}, so it rejects {}.",
+                machine_letter(*origin),
                 replicas.data().format_value(value.clone()),
                 edit_label(edit)
             )
@@ -67,75 +75,17 @@ pub fn increment_label(message: &State) -> Option<String> {
     is_increment.then(|| edit_label(&Edit::Increment(message.value().size())))
 }
 
-/// Returns `n1 shows 13`, or `Both show 13` if all phones have the same edits and value.
+/// Returns `Phone A shows 13`, or `Both show 13` if all phones have the same edits and value.
 pub fn describe_value(replicas: &Replicas, index: usize) -> String {
     let value = replicas.data().format_value(replicas.phones()[index].state.value());
     if !is_converged(replicas) {
-        return format!("n{} shows {value}", index + 1);
+        return format!("Phone {} shows {value}", machine_letter(index));
     }
 
     match replicas.phones().len() {
         2 => format!("Both show {value}"),
         _ => format!("All three show {value}"),
     }
-}
-
-/// Returns the summary for when no invariant is violated.
-pub fn healthy_summary(replicas: &Replicas) -> String {
-    if let State::Text(text) = &replicas.phones()[0].state {
-        return text_summary(replicas, text.tombstones());
-    }
-    if replicas.is_bounded() {
-        return rights_summary(replicas);
-    }
-    if is_converged(replicas) {
-        return format!("{}, which matches the edits.", describe_value(replicas, 0));
-    }
-
-    let parts: Vec<String> =
-        (0..replicas.phones().len()).map(|index| describe_value(replicas, index)).collect();
-    format!("{}: each matches the edits it has received.", join_names(&parts))
-}
-
-/// Summarizes replicated text, given the number of tombstones on n1.
-fn text_summary(replicas: &Replicas, tombstones: usize) -> String {
-    if is_converged(replicas) {
-        let stored = pluralize(tombstones, "tombstone");
-        format!("{} and store {stored}.", describe_value(replicas, 0))
-    } else {
-        "The phones have edits that they haven’t exchanged. Heal the partition to merge them."
-            .to_owned()
-    }
-}
-
-/// Summarizes a bounded counter by what each phone may spend.
-fn rights_summary(replicas: &Replicas) -> String {
-    let shares = replicas.phones().iter().enumerate().filter_map(|(index, phone)| {
-        let rights = Value::Number(phone.state.rights(index)? * SCALE);
-        Some(format!("{} on n{}", replicas.data().format_value(rights), index + 1))
-    });
-    let shares = join_names(&shares.collect::<Vec<_>>());
-    format!("{}, but spending is limited to {shares}.", describe_value(replicas, 0))
-}
-
-/// Lists the actual and expected counts, if the phones disagree.
-pub fn disagreement_summary(replicas: &Replicas) -> Option<String> {
-    let phones = replicas.phones();
-    let mut pairs = phones.windows(2);
-    let differ = pairs.any(|pair| pair[0].state.value() != pair[1].state.value());
-    if !differ || replicas.data().is_cart() {
-        return None;
-    }
-
-    let list_values = |value_of: &dyn Fn(&Phone) -> Value| {
-        let parts = phones.iter().map(|phone| replicas.data().format_value(value_of(phone)));
-        join_names(&parts.collect::<Vec<_>>())
-    };
-    let actual = list_values(&|phone| phone.state.value());
-    let expected = list_values(&|phone| replicas.expected_value(phone));
-    Some(format!(
-        "The phones disagree: they show {actual}. The edits each has received add up to {expected}."
-    ))
 }
 
 /// Formats a phone's state as short display lines, labeling each vector entry with its phone.
@@ -179,22 +129,25 @@ fn format_sibling((items, seen): &(Items, VectorClock)) -> String {
     }
 }
 
-/// Formats `[0,1]` as `1 from n2`. Returns `None` if all entries are 0.
+/// Formats `[0,1]` as `1 from B`. Returns `None` if all entries are 0.
 fn format_nonzero_entries(vector: &VectorClock) -> Option<String> {
     let entries = (1..).zip(vector).filter(|(_, entry)| **entry > 0);
     Some(label_entries(entries, "from")).filter(|text| !text.is_empty())
 }
 
-/// Formats entries as `9 by n1, 6 by n2`, allowing line breaks only between entries.
+/// Formats entries as `9 by A, 6 by B`, allowing line breaks only between entries.
 fn label_entries(
     entries: impl Iterator<Item = (usize, impl Display)>,
     preposition: &str,
 ) -> String {
-    let parts = entries.map(|(node, entry)| format!("{entry}\u{a0}{preposition}\u{a0}n{node}"));
+    let parts = entries.map(|(node, entry)| {
+        format!("{entry}\u{a0}{preposition}\u{a0}{}", machine_letter(node - 1))
+    });
     parts.collect::<Vec<_>>().join(", ")
 }
 
-fn is_converged(replicas: &Replicas) -> bool {
+/// Returns whether all phones have the same edits and value.
+pub fn is_converged(replicas: &Replicas) -> bool {
     let mut pairs = replicas.phones().windows(2);
     pairs.all(|pair| {
         pair[0].version == pair[1].version && pair[0].state.value() == pair[1].state.value()
@@ -204,7 +157,7 @@ fn is_converged(replicas: &Replicas) -> bool {
 fn describe_edit(edit: &Edit) -> String {
     match *edit {
         Edit::Splice(ref splice) => {
-            let deleted = pluralize(splice.delete, "character");
+            let deleted = count_of(splice.delete as u64, "character");
             let inserted = excerpt(&splice.insert);
             match splice.delete {
                 0 => format!("types {inserted}"),
@@ -212,7 +165,9 @@ fn describe_edit(edit: &Edit) -> String {
                 _ => format!("replaces {deleted} with {inserted}"),
             }
         }
-        Edit::Transfer { to, amount } => format!("transfers {amount} of its rights to n{}", to + 1),
+        Edit::Transfer { to, amount } => {
+            format!("transfers {amount} of its rights to {}", machine_letter(to))
+        }
         Edit::Increment(_) => format!("applies {}", edit_label(edit)),
         Edit::Add(item) => format!("adds {}", ITEMS[item]),
         Edit::Remove(item) => format!("removes {}", ITEMS[item]),
@@ -233,10 +188,10 @@ fn describe_merge(replicas: &Replicas, Merge { message, before, after }: &Merge)
         increment_label(&message.state).unwrap_or_else(|| format_state(replicas, &message.state));
 
     format!(
-        "n{} has {}, receives {received} from n{}, and {rule}: {}.",
-        message.to + 1,
+        "Phone {} has {}, receives {received} from {}, and {rule}: {}.",
+        machine_letter(message.to),
         format_state(replicas, before),
-        message.from + 1,
+        machine_letter(message.from),
         format_state(replicas, after)
     )
 }
@@ -245,12 +200,8 @@ fn describe_merge(replicas: &Replicas, Merge { message, before, after }: &Merge)
 fn describe_full_sync(replicas: &Replicas, event: &Event) -> String {
     let parts = (0..replicas.phones().len()).filter_map(|index| {
         let last = event.merges.iter().rfind(|merge| merge.message.to == index)?;
-        Some(format!("n{} has {}", index + 1, format_state(replicas, &last.after)))
+        Some(format!("Phone {} has {}", machine_letter(index), format_state(replicas, &last.after)))
     });
     let parts: Vec<String> = parts.collect();
     format!("The partition heals, and each phone merges the others’ state: {}.", parts.join("; "))
-}
-
-fn pluralize(count: usize, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }

@@ -88,6 +88,19 @@ pub struct Event {
     pub merges: Vec<Merge>,
 }
 
+/// How a phone's value compares with the edits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    /// It doesn't match the edits that the phone has received.
+    Wrong,
+    /// It matches them, but it's a negative balance.
+    Overdrawn,
+    /// It matches them, but the phone hasn't received them all.
+    Behind,
+    /// It matches every edit.
+    Correct,
+}
+
 impl Replicas {
     /// Creates connected phones that all have the initial value.
     pub fn new(config: &Config) -> Self {
@@ -164,7 +177,7 @@ impl Replicas {
         self.data
     }
 
-    /// Returns the phones, starting with n1.
+    /// Returns the phones, starting with A.
     pub fn phones(&self) -> &[Phone] {
         &self.phones
     }
@@ -187,6 +200,25 @@ impl Replicas {
         let own = phone.state.value();
         let peers = self.phones.iter().filter(|peer| peer.version == phone.version);
         peers.map(|peer| peer.state.value()).find(|value| *value != own).unwrap_or(own)
+    }
+
+    /// Checks a phone's value against the edits.
+    pub fn verdict(&self, phone: &Phone) -> Verdict {
+        let value = phone.state.value();
+        if value != self.expected_value(phone) {
+            Verdict::Wrong
+        } else if self.data() == DataKind::Account && value.size() < 0 {
+            Verdict::Overdrawn
+        } else if phone.version.iter().sum::<u32>() < self.edit_count() {
+            Verdict::Behind
+        } else {
+            Verdict::Correct
+        }
+    }
+
+    /// Returns the accepted edits.
+    pub fn edits(&self) -> &[EditRecord] {
+        &self.edits
     }
 
     /// Returns the index of a node, if it exists.

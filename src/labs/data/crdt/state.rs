@@ -13,18 +13,18 @@ use hb_sim::{Config, choices};
 /// The maximum number of phones.
 pub const MAX_PHONES: usize = 3;
 
-/// One counter per phone, starting with n1.
+/// One counter per phone, starting with A.
 pub type VectorClock = [u32; MAX_PHONES];
 
 choices! {
     /// The data that the phones replicate.
     #[derive(PartialOrd, Ord, Hash)]
     pub enum DataKind {
-        /// Six were recorded on n1 and four on n2.
+        /// Six were recorded on A and four on B.
         Likes = ("likes", "10 likes"),
         /// A phone rejects any withdrawal larger than the balance it shows.
-        Account = ("account", "Account with €100"),
-        /// Both items were added on n1.
+        Account = ("account", "Account with $100"),
+        /// Both items were added on A.
         Cart = ("cart", "Cart with milk and eggs"),
         /// No items have been added yet.
         Empty = ("empty", "Empty cart"),
@@ -66,7 +66,7 @@ impl DataKind {
     /// Formats a value with its unit.
     pub fn format_value(self, value: Value) -> String {
         match self {
-            Self::Account => format!("€{}", value.to_text()).replace("€−", "−€"),
+            Self::Account => format!("${}", value.to_text()).replace("$−", "−$"),
             Self::Cart | Self::Empty if value.size() == 0 => "an empty cart".to_owned(),
             _ => value.to_text(),
         }

@@ -8,7 +8,11 @@ mod text;
 use super::declaration::TYPE;
 use super::narration::labeled_state_lines;
 use super::{Crdt, LAB, Metric, params};
-use hb_sim::{Action, ActionTarget, History, Micros, Random, Run, TargetKind, World, link};
+use hb_sim::{
+    Action, ActionTarget, History, InvariantStatus, Micros, Random, Run, TargetKind, World, link,
+};
+
+hb_test_support::lab_helpers!(Crdt);
 
 /// Asserts on the phones' states at the end of a run.
 fn assert_states(run: &str, expected: &str) {
@@ -69,7 +73,7 @@ fn or_set_removes_only_observed_tags() {
     assert_states(&format!("{partitioned},5ms:line"), "no tags seen [1,0] | no tags seen [1,0]");
     assert_states(
         &format!("{partitioned},4ms:put-milk:n2,5ms:line"),
-        "milk (n2,1) seen [1,1] | milk (n2,1) seen [1,1]",
+        "milk (B,1) seen [1,1] | milk (B,1) seen [1,1]",
     );
 }
 
@@ -94,17 +98,17 @@ fn vector_entries_are_labeled_by_phone() {
     };
 
     check("counter=max", "state: 13");
-    check("counter=g-counter", "state: 9 by n1, 6 by n2");
-    check("scenario=account", "up: 100 by n1, 0 by n2 | down: 80 by n1, 80 by n2");
-    check("scenario=add-and-remove", "milk: tag 1 from n2 | seen 1 from n1, 1 from n2");
-    check("scenario=cart;cart=mv", "{milk}, seen 1 from n1 | {milk, eggs, bread}, seen 1 from n2");
+    check("counter=g-counter", "state: 9 by A, 6 by B");
+    check("scenario=account", "up: 100 by A, 0 by B | down: 80 by A, 80 by B");
+    check("scenario=add-and-remove", "milk: tag 1 from B | seen 1 from A, 1 from B");
+    check("scenario=cart;cart=mv", "{milk}, seen 1 from A | {milk, eggs, bread}, seen 1 from B");
 }
 
 #[test]
 fn account_violates_only_overdraft_invariant() {
     let violations = (LAB.engine.violations)(&Run::scenario(&LAB, "account").unwrap());
     assert_eq!(violations.len(), 1);
-    assert!(violations[0].1.starts_with("Both show −€60"), "{violations:?}");
+    assert!(violations[0].1.starts_with("Both show −$60"), "{violations:?}");
 }
 
 #[test]
@@ -131,7 +135,7 @@ fn every_type_narrates_random_runs() {
             let history = History::<Crdt>::simulate(&run);
 
             assert!(history.transcript().ends_with(".\n"));
-            assert!(history.last().outcome().unwrap().ends_with('.'));
+            assert!(Crdt::explain(&history, history.end()).unwrap().headline.ends_with('.'));
         }
     }
 }
@@ -152,4 +156,23 @@ fn deltas_carry_only_the_senders_entries() {
         "scenario=relay;counter=delta",
         "P = [8,4,8] N = [0,0,0] | P = [8,4,0] N = [0,0,0] | P = [6,4,8] N = [0,0,0]",
     );
+}
+
+#[test]
+fn a_withdrawal_can_arrive_before_the_deposit_that_covered_it() {
+    let link = "data=account;counter=delta;phones=3;do=10ms:line,20ms:add:n1:50,30ms:send:n1-n2,\
+                40ms:subtract:n2:80,50ms:subtract:n2:60,60ms:send:n2-n3;at=end";
+    assert_eq!(
+        explanation_of(link).headline,
+        "Phone C shows −$40: it received B’s withdrawals without A’s deposit."
+    );
+}
+
+#[test]
+fn only_a_merge_tests_convergence_and_counting() {
+    for id in ["converges", "counts-once"] {
+        assert_eq!(invariant_status("do=1ms:line,2ms:add:n1:1", id), InvariantStatus::NotTested);
+        assert_eq!(invariant_status("counter=g-counter", id), InvariantStatus::Holds);
+        assert_eq!(invariant_status("counter=overwrite", id), InvariantStatus::Violated);
+    }
 }

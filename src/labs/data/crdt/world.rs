@@ -2,12 +2,14 @@
 
 use std::sync::Arc;
 
+use super::outcome::Outcome;
 use super::replicas::{Event, EventKind, Replicas};
 use super::state::Edit;
 use super::text::Splice;
 use super::{LAB, Metric, invariants, narration, typing};
 use hb_sim::{
-    Action, Config, EventClass, History, Importance, Lab, Micros, Property, Queue, World,
+    Action, Config, EventClass, Explanation, History, Importance, Lab, Micros, Property, Queue,
+    World,
 };
 
 /// The index of milk among a cart's items.
@@ -68,6 +70,12 @@ impl World for Crdt {
         Some(event)
     }
 
+    /// A phone's rejection of an edit is a result, but there must be a message to resend.
+    fn can_apply(&self, action: &Action) -> bool {
+        let event = self.clone().apply_action(action);
+        event.is_some_and(|event| event.kind != EventKind::Redelivered || !event.merges.is_empty())
+    }
+
     fn describe(&self, event: &Event) -> String {
         narration::describe_event(&self.replicas, event)
     }
@@ -81,15 +89,8 @@ impl World for Crdt {
         }
     }
 
-    fn outcome(&self) -> Option<String> {
-        Some(match invariants::worst_violation(&self.replicas) {
-            Some((_, message)) => message,
-            None => narration::healthy_summary(&self.replicas),
-        })
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        invariants::worst_violation(&history.world_at(at).replicas).map_or(&[], |(ids, _)| ids)
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain(&history.world_at(at).replicas))
     }
 
     fn properties() -> &'static [Property<Self>] {

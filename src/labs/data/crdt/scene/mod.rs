@@ -14,15 +14,17 @@ use hb_diagram::scene::{
 use hb_sim::{History, Micros, cast};
 
 use self::layout::Layout;
-use self::moment::{Delivery, Moment, Verdict};
+use self::moment::{Delivery, Moment};
 use super::Crdt;
-use super::replicas::Phone;
+use super::outcome::Outcome;
+use super::replicas::{Phone, Verdict};
 
 /// Draws the phones as of `at`, with their latest edits and messages.
 pub fn draw(history: &History<Crdt>, at: Micros, canvas: Canvas) -> Scene {
     let moment = Moment::at(history, at);
     let layout = Layout { canvas, phones: moment.replicas.phones().len() };
-    let mut scene = Scene::new(canvas, wording::description(&moment));
+    let explanation = Outcome::at(history, at).explain(&moment.replicas);
+    let mut scene = Scene::new(canvas, wording::description(&moment, &explanation));
 
     for (index, phone) in moment.replicas.phones().iter().enumerate() {
         add_phone(&mut scene, layout, &moment, index, phone);
@@ -34,7 +36,7 @@ pub fn draw(history: &History<Crdt>, at: Micros, canvas: Canvas) -> Scene {
         add_delivery(&mut scene, layout, &moment, delivery);
     }
 
-    if let Some(text) = wording::callout(&moment) {
+    if let Some(text) = &explanation.callout {
         let width = canvas.bounds().width();
         scene.add("callout", Callout::new(text, layout.callout(), width));
     }
@@ -81,7 +83,7 @@ fn add_phone(scene: &mut Scene, layout: Layout, moment: &Moment, index: usize, p
     scene.add(&name, PhoneFrame { bounds, tone: tone_of(index) });
     scene.add(format!("{name}/name"), Label::name(format!("Phone {name}"), bounds));
 
-    let verdict = moment.verdict(phone);
+    let verdict = moment.replicas.verdict(phone);
     let pills = wording::verdicts(moment, phone).into_iter().map(|text| match verdict {
         Verdict::Wrong | Verdict::Overdrawn => Pill::status(text, bounds, Tone::Red).filled(),
         Verdict::Correct => Pill::status(text, bounds, Tone::Green).filled(),

@@ -3,9 +3,9 @@
 use hb_sim::{History, Micros};
 use hb_theory::clocks::vector;
 
-use crate::crdt::replicas::{Merge, Phone};
+use crate::crdt::replicas::Merge;
 use crate::crdt::state::{Edit, MAX_PHONES};
-use crate::crdt::{Crdt, DataKind, Event, EventKind, Replicas, Value};
+use crate::crdt::{Crdt, Event, EventKind, Replicas, Value};
 
 /// The run at one time.
 pub struct Moment {
@@ -27,19 +27,6 @@ pub struct Attempt {
 pub struct Delivery {
     pub merge: Merge,
     pub is_duplicate: bool,
-}
-
-/// How a phone's value compares with the edits.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Verdict {
-    /// It doesn't match the edits that the phone has received.
-    Wrong,
-    /// It matches them, but it's a negative balance.
-    Overdrawn,
-    /// It matches them, but the phone hasn't received them all.
-    Behind,
-    /// It matches every edit.
-    Correct,
 }
 
 impl Moment {
@@ -86,25 +73,6 @@ impl Moment {
             _ => edit.clone(),
         };
         *latest = Some(Attempt { edit, is_accepted });
-    }
-
-    /// Checks a phone's value against the edits.
-    pub fn verdict(&self, phone: &Phone) -> Verdict {
-        let value = phone.state.value();
-        if value != self.replicas.expected_value(phone) {
-            Verdict::Wrong
-        } else if self.replicas.data() == DataKind::Account && value.size() < 0 {
-            Verdict::Overdrawn
-        } else if phone.version.iter().sum::<u32>() < self.replicas.edit_count() {
-            Verdict::Behind
-        } else {
-            Verdict::Correct
-        }
-    }
-
-    /// Returns whether any phone has this verdict.
-    pub fn has_verdict(&self, verdict: Verdict) -> bool {
-        self.replicas.phones().iter().any(|phone| self.verdict(phone) == verdict)
     }
 
     /// Returns whether all phones show the same value.

@@ -32,31 +32,31 @@ fn large_counts_fit() {
 #[test]
 fn max_loses_likes_that_a_g_counter_keeps() {
     let max = final_scene("scenario=likes");
-    assert_eq!(max.text_of("n2-n1").unwrap(), "I have 12");
-    assert_eq!(max.text_of("n1/verdict").unwrap(), "✗ Should be 15");
-    assert_eq!(max.text_of("n1/footnote").unwrap(), "2 lost");
+    assert_eq!(max.text_of("B-A").unwrap(), "I have 12");
+    assert_eq!(max.text_of("A/verdict").unwrap(), "✗ Should be 15");
+    assert_eq!(max.text_of("A/footnote").unwrap(), "2 lost");
 
     let g_counter = final_scene("scenario=likes;counter=g-counter");
-    assert_eq!(g_counter.text_of("n1/footnote").unwrap(), "9 + 6");
-    assert_eq!(g_counter.text_of("n1/verdict").unwrap(), "✓ Correct");
+    assert_eq!(g_counter.text_of("A/footnote").unwrap(), "9 + 6");
+    assert_eq!(g_counter.text_of("A/verdict").unwrap(), "✓ Correct");
 }
 
 #[test]
 fn a_duplicate_is_drawn_beside_the_original() {
     let scene = final_scene("scenario=duplicate-message");
-    assert_eq!(scene.text_of("n1-n2").unwrap(), "+3");
+    assert_eq!(scene.text_of("A-B").unwrap(), "+3");
     assert_eq!(scene.text_of("duplicate").unwrap(), "+3 again");
-    assert_eq!(scene.text_of("n2/value").unwrap(), "18");
+    assert_eq!(scene.text_of("B/value").unwrap(), "18");
 }
 
 #[test]
 fn a_partitioned_phone_is_behind_but_not_wrong() {
     let scene = draw(&simulate("scenario=likes"), Micros::from_millis(35), Canvas::Narrow);
-    assert_eq!(scene.text_of("n1/verdict").unwrap(), "Not synced");
-    assert!(scene.text_of("n1-n2").is_none());
+    assert_eq!(scene.text_of("A/verdict").unwrap(), "Not synced");
+    assert!(scene.text_of("A-B").is_none());
 }
 
 #[test]
 fn an_item_that_reappears_is_marked() {
-    assert_eq!(final_scene("scenario=cart").text_of("n1/eggs").unwrap(), "✗ eggs");
+    assert_eq!(final_scene("scenario=cart").text_of("A/eggs").unwrap(), "✗ eggs");
 }

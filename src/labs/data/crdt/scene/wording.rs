@@ -1,16 +1,19 @@
 //! The scene's text. A function that returns several wordings puts the longest first.
 
-use super::moment::{Attempt, Delivery, Moment, Verdict};
+use hb_sim::Explanation;
+use hb_sim::prose::machine_letter;
+
+use super::moment::{Attempt, Delivery, Moment};
 use crate::crdt::cart::{Cart, ITEMS};
 use crate::crdt::counter::{Counter, MergeRule};
-use crate::crdt::narration::{edit_label, healthy_summary, increment_label};
-use crate::crdt::replicas::Phone;
+use crate::crdt::narration::{edit_label, increment_label};
+use crate::crdt::replicas::{Phone, Verdict};
 use crate::crdt::state::Edit;
-use crate::crdt::{DataKind, Replicas, State, invariants};
+use crate::crdt::{DataKind, Replicas, State};
 
 /// Returns a phone's name, as in the event log.
 pub fn name(phone: usize) -> String {
-    format!("n{}", phone + 1)
+    machine_letter(phone)
 }
 
 /// Formats an integer with a true minus sign.
@@ -35,13 +38,14 @@ pub fn miscount(shown: i64, expected: i64) -> Option<String> {
 }
 
 /// Returns the scene's text equivalent.
-pub fn description(moment: &Moment) -> String {
+pub fn description(moment: &Moment, explanation: &Explanation) -> String {
     let replicas = &moment.replicas;
     let network = if replicas.is_partitioned() { "partitioned" } else { "connected" };
-    let outcome = invariants::worst_violation(replicas)
-        .map_or_else(|| healthy_summary(replicas), |(_, message)| message);
-    let reason = callout(moment).map_or_else(String::new, |text| format!(" {text}"));
-    format!("The {} phones are {network}. {outcome}{reason}", replicas.phones().len())
+
+    let mut sentences = vec![explanation.headline.clone()];
+    sentences.extend(explanation.callout.clone());
+    sentences.push(format!("The {} phones are {network}.", replicas.phones().len()));
+    sentences.join(" ")
 }
 
 /// Words an edit.
@@ -53,9 +57,9 @@ pub fn attempts(data: DataKind, attempt: &Attempt) -> [String; 2] {
 
     let long = match attempt.edit {
         Edit::Increment(delta @ ..=0) if data == DataKind::Account => {
-            format!("Withdraw €{}", -delta)
+            format!("Withdraw ${}", -delta)
         }
-        Edit::Increment(delta) if data == DataKind::Account => format!("Deposit €{delta}"),
+        Edit::Increment(delta) if data == DataKind::Account => format!("Deposit ${delta}"),
         Edit::Increment(-1 | 1) => format!("{short} like"),
         Edit::Increment(_) => format!("{short} likes"),
         Edit::Add(index) => format!("Add {}", ITEMS[index]),
@@ -70,7 +74,7 @@ pub fn attempts(data: DataKind, attempt: &Attempt) -> [String; 2] {
 /// Words the verdict on a phone's value. There is none until the first edit.
 pub fn verdicts(moment: &Moment, phone: &Phone) -> Vec<String> {
     let data = moment.replicas.data();
-    let texts = match moment.verdict(phone) {
+    let texts = match moment.replicas.verdict(phone) {
         Verdict::Wrong if data.is_text() => vec!["✗ Diverged"],
         Verdict::Wrong if data.is_cart() => vec!["✗ Wrong cart"],
         Verdict::Wrong => {
@@ -130,68 +134,4 @@ pub fn merge_rule(moment: &Moment) -> Option<&'static str> {
         State::Cart(Cart::OrSet(..)) => "Add wins",
         State::Text(_) => return None,
     })
-}
-
-/// Says why the phones show what they do, if that needs saying.
-pub fn callout(moment: &Moment) -> Option<&'static str> {
-    let replicas = &moment.replicas;
-    let state = &replicas.phones().first()?.state;
-    let is_rejected = moment.attempts.iter().flatten().any(|attempt| !attempt.is_accepted);
-
-    if moment.has_verdict(Verdict::Wrong) {
-        Some(why_wrong(state))
-    } else if moment.has_verdict(Verdict::Overdrawn) {
-        Some("Neither phone saw the other’s withdrawal in time.")
-    } else if is_rejected && replicas.is_bounded() {
-        Some("A phone may spend only its own share.")
-    } else if moment.has_verdict(Verdict::Behind) {
-        replicas.is_partitioned().then_some("Cut off, each phone accepts edits on its own.")
-    } else if replicas.edit_count() == 0 {
-        Some("Each phone keeps its own copy.")
-    } else {
-        why_right(state, moment.deliveries.last()?)
-    }
-}
-
-const fn why_wrong(state: &State) -> &'static str {
-    match state {
-        State::Counter(Counter::Plain(_, MergeRule::Max)) => {
-            "Keeping the max loses the other phone’s edits."
-        }
-        State::Counter(Counter::Plain(_, MergeRule::Sum)) => {
-            "What both phones already had is counted twice."
-        }
-        State::Counter(Counter::Plain(_, MergeRule::Increments)) => {
-            "A message that arrives twice is added twice."
-        }
-        State::Counter(Counter::Plain(_, MergeRule::Average)) => {
-            "Averaging keeps only a part of each edit."
-        }
-        State::Counter(Counter::Plain(_, MergeRule::Overwrite) | Counter::LwwRegister(..))
-        | State::Cart(Cart::LwwRegister(..)) => {
-            "One copy replaces the other, whose edits are lost."
-        }
-        State::Counter(_) => "A lowered entry looks old, so the max undoes it.",
-        State::Cart(Cart::TwoPhaseSet(..)) => "A removed item can never be added again.",
-        State::Cart(_) => "The union brings the removed item back.",
-        State::Text(_) => "The same edits, in another order, give another text.",
-    }
-}
-
-fn why_right(state: &State, latest: &Delivery) -> Option<&'static str> {
-    match state {
-        State::Counter(Counter::Plain(_, MergeRule::Max)) => {
-            Some("This time, keeping the larger count loses nothing.")
-        }
-        State::Counter(Counter::Plain(_, MergeRule::Increments)) => {
-            Some("Each change has arrived exactly once, so far.")
-        }
-        State::Counter(Counter::Plain(..) | Counter::LwwRegister(..)) => None,
-        State::Counter(_) if latest.is_duplicate => {
-            Some("A duplicate raises no entry, so it’s harmless.")
-        }
-        State::Counter(_) => Some("Each phone counts its own edits, so none is lost."),
-        State::Cart(Cart::OrSet(..)) => Some("A remove cancels only the adds that it has seen."),
-        State::Cart(_) | State::Text(_) => None,
-    }
 }

@@ -34,7 +34,7 @@ pub struct Id {
 
 impl fmt::Display for Id {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}·n{}", self.counter, self.replica + 1)
+        write!(f, "{}·{}", self.counter, hb_sim::prose::machine_letter(self.replica))
     }
 }
 
@@ -82,7 +82,7 @@ pub struct Text {
 }
 
 impl Text {
-    /// Creates a text of fewer than 100 characters, as if n1 had typed it and all phones had
+    /// Creates a text of fewer than 100 characters, as if A had typed it and all phones had
     /// synced.
     pub fn new(kind: TextKind, initial: &str) -> Self {
         let mut text = Self { kind, characters: Arc::default(), seen: VectorClock::default() };

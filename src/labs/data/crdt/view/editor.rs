@@ -7,6 +7,7 @@
 use leptos::html::Textarea;
 use leptos::prelude::*;
 
+use crate::crdt::narration::node_letter;
 use crate::crdt::text::{Anchor, CAPACITY, Character, Splice, Text};
 use crate::crdt::typing;
 use hb_components::player::playback::Playback;
@@ -51,7 +52,7 @@ pub fn view(playback: Playback, node: u16, text: Memo<Text>) -> AnyView {
     view! {
         <textarea
             node_ref=editor.field
-            aria-label=format!("Text on n{node}")
+            aria-label=format!("Text on {}", node_letter(node))
             rows="1"
             dir="auto"
             readonly
@@ -70,7 +71,7 @@ pub fn view(playback: Playback, node: u16, text: Memo<Text>) -> AnyView {
             class="crdt-characters"
             translate="no"
             tabindex="0"
-            aria-label=format!("Characters and IDs on n{node}")
+            aria-label=format!("Characters and IDs on {}", node_letter(node))
         >
             {move || text.with(|text| text.characters().iter().map(character_view).collect_view())}
         </ol>

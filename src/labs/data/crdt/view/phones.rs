@@ -12,9 +12,10 @@ use crate::crdt::declaration::{
     ADD_ITEM_IDS, DECREMENT_ACTION, INCREMENT_ACTION, PARTITION_ACTION, REMOVE_ITEM_IDS,
     RESEND_ACTION, SEND_ACTION, TRANSFER,
 };
-use crate::crdt::narration::{edit_label, increment_label, labeled_state_lines};
+use crate::crdt::narration::{edit_label, increment_label, labeled_state_lines, node_letter};
 use crate::crdt::{Crdt, DataKind, Event, EventKind, State, Value};
 use hb_components::player::playback::{Playback, Player};
+use hb_sim::prose::machine_letter;
 use hb_sim::{ActionTarget, History, Micros};
 
 /// The maximum number of likes drawn as individual pips.
@@ -145,22 +146,22 @@ pub fn legend() -> AnyView {
 /// Returns the legend entries specific to a data type.
 fn legend_lines(state: State) -> &'static [&'static str] {
     match state {
-        State::Counter(Counter::GrowOnly(_)) => &[
-            "“9 by n1, 6 by n2” shows each phone’s increments. The event log shows this as [9,6].",
-        ],
+        State::Counter(Counter::GrowOnly(_)) => {
+            &["“9 by A, 6 by B” shows each phone’s increments. The event log shows this as [9,6]."]
+        }
         State::Counter(Counter::PositiveNegative(..)) => {
-            &["“9 by n1, 6 by n2” shows each phone’s count. The event log shows this as [9,6], \
+            &["“9 by A, 6 by B” shows each phone’s count. The event log shows this as [9,6], \
                with P for increments and N for decrements."]
         }
         State::Cart(Cart::MvRegister(_)) => {
-            &["“Seen 2 from n1” is the version vector [2,0]: this cart includes two edits from n1 \
-               and none from n2."]
+            &["“Seen 2 from A” is the version vector [2,0]: this cart includes two edits from A \
+               and none from B."]
         }
         State::Cart(Cart::OrSet(..)) => &[
-            "“Tag 1 from n2” means the item came from n2’s first add. The event log shows this as \
-             (n2,1).",
-            "“Seen 2 from n1, 0 from n2” is the version vector [2,0]: this phone has seen n1’s \
-             first two tags and none of n2’s.",
+            "“Tag 1 from B” means the item came from B’s first add. The event log shows this as \
+             (B,1).",
+            "“Seen 2 from A, 0 from B” is the version vector [2,0]: this phone has seen A’s \
+             first two tags and none of B’s.",
             "If a phone has seen a tag but no longer holds it, the tag was removed. A tag it \
              hasn’t seen is a new add.",
         ],
@@ -168,7 +169,7 @@ fn legend_lines(state: State) -> &'static [&'static str] {
             "“Rights” are the amounts that each phone may still spend, as far as this phone knows.",
         ],
         State::Text(_) => &[
-            "Each box is a character with its ID. “10·n2” was typed on n2 when the highest counter \
+            "Each box is a character with its ID. “10·B” was typed on B when the highest counter \
              it had seen was 9. With fractional positions, the box shows the position.",
             "A dashed, struck-out box is a tombstone: a deleted character that stays because \
              others may refer to it.",
@@ -198,11 +199,12 @@ fn phone_view(
         counter_screen(playback, snapshot, data, node, count)
     };
 
+    let name = format!("Phone {}", node_letter(node));
     let heading = reactive_part(snapshot, node, Box::new(move |screen| header(screen, data, node)));
     let metadata = (!data.is_text()).then(|| reactive_part(snapshot, node, Box::new(state_panel)));
 
     view! {
-        <div class=format!("crdt-phone lane-{node}") role="group" aria-label=format!("n{node}")>
+        <div class=format!("crdt-phone lane-{node}") role="group" aria-label=name>
             {heading}
             <div class="crdt-screen">{screen}</div>
             {metadata}
@@ -248,7 +250,7 @@ fn counter_screen(
     let transfer = move || {
         let to = node % count + 1;
         let link = ActionTarget::Link(node, to);
-        let text = format!("Give {up} to n{to}");
+        let text = format!("Give {up} to {}", node_letter(to));
         is_bounded.get().then(|| button(playback, TRANSFER.id, link, up, text))
     };
 
@@ -274,7 +276,7 @@ fn send_buttons(playback: Playback, node: u16, count: u16) -> Vec<AnyView> {
             buttons.push(button(playback, SEND_ACTION, link, 0, "Send".to_owned()));
             buttons.push(button(playback, RESEND_ACTION, link, 0, "Resend".to_owned()));
         } else {
-            buttons.push(button(playback, SEND_ACTION, link, 0, format!("to n{to}")));
+            buttons.push(button(playback, SEND_ACTION, link, 0, format!("to {}", node_letter(to))));
         }
     }
     buttons
@@ -338,7 +340,7 @@ fn header(screen: &Screen, data: DataKind, node: u16) -> AnyView {
 
     view! {
         <div class="crdt-head">
-            <b>{format!("n{node}")}</b>
+            <b>{node_letter(node)}</b>
             <span data-status=status>{verdict}</span>
         </div>
     }
@@ -412,14 +414,14 @@ fn event_note(event: &Event, index: usize) -> Option<String> {
             let state = &merge.message.state;
             let received = increment_label(state).unwrap_or_else(|| state.value().to_text());
             let suffix = if *kind == EventKind::Redelivered { " again" } else { "" };
-            let from = merge.message.from + 1;
+            let from = machine_letter(merge.message.from);
             Some(match merge.before {
                 State::Counter(Counter::Plain(..) | Counter::LwwRegister(..)) => {
                     format!("had {}, got {received}{suffix}", merge.before.value().to_text())
                 }
-                State::Counter(_) if merge.before == merge.after => format!("n{from}: nothing new"),
-                State::Counter(_) | State::Text(_) => format!("merged n{from}{suffix}"),
-                State::Cart(_) => format!("got n{from}’s cart{suffix}"),
+                State::Counter(_) if merge.before == merge.after => format!("{from}: nothing new"),
+                State::Counter(_) | State::Text(_) => format!("merged {from}{suffix}"),
+                State::Cart(_) => format!("got {from}’s cart{suffix}"),
             })
         }
         _ => None,

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 
 use crate::crdt::cart::item_names;
-use crate::crdt::narration::edit_label;
+use crate::crdt::narration::{edit_label, node_letter};
 use crate::crdt::replicas::Message;
 use crate::crdt::{Crdt, Event, EventKind, Replicas, Value};
 use hb_components::diagrams::svg_figure::SvgFigure;
@@ -13,6 +13,7 @@ use hb_components::draw::frame::{Bounds, Frame};
 use hb_components::draw::scale::Scale;
 use hb_components::draw::shape::svg;
 use hb_components::player::playback::Player;
+use hb_sim::prose::machine_letter;
 use hb_sim::{History, Micros, cast};
 
 /// The number of columns that fit.
@@ -146,7 +147,7 @@ fn draw(snapshot: &Snapshot) -> Vec<AnyView> {
             "crdt-lane",
             format!("M{} {y}H{}", LEFT - CHIP_HALF_WIDTH, snapshot.bounds.width),
         ));
-        elements.push(text("crdt-name", 10.0, y + 5.0, format!("n{}", index + 1)));
+        elements.push(text("crdt-name", 10.0, y + 5.0, machine_letter(index)));
     }
 
     for column in &snapshot.columns {
@@ -252,7 +253,12 @@ fn text(class: &'static str, x: f64, y: f64, content: String) -> AnyView {
 fn describe_steps(snapshot: &Snapshot) -> String {
     let columns = snapshot.columns.iter().map(|column| {
         let values = (1..).zip(&column.values).map(|(node, (value, is_correct))| {
-            format!("n{node} {}{}", value.to_text(), if *is_correct { "" } else { " (wrong)" })
+            format!(
+                "{} {}{}",
+                node_letter(node),
+                value.to_text(),
+                if *is_correct { "" } else { " (wrong)" }
+            )
         });
         format!("{}: {}", column.heading(), values.collect::<Vec<_>>().join(", "))
     });

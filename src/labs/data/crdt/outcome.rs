@@ -1,0 +1,184 @@
+//! What the phones' edits and merges have come to, and why.
+
+use hb_sim::{History, Micros};
+
+use super::cart::Cart;
+use super::counter::{Counter, MergeRule};
+use super::replicas::{Phone, Verdict};
+use super::{Crdt, DataKind, Event, EventKind, Replicas, State};
+
+/// The state of a run at one moment. The most serious case comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Outcome {
+    /// A phone's value doesn't match the edits that it has received.
+    Wrong(Option<Flaw>),
+    /// A phone correctly shows a negative balance.
+    Overdrawn(Overdraft),
+    /// The latest edit needed more rights than its phone had.
+    OverShare,
+    /// A phone hasn't received every edit.
+    Behind,
+    /// No edit has been accepted.
+    Unedited,
+    /// Every phone matches every edit.
+    Synced(Option<Safeguard>),
+}
+
+/// How a merge produced a wrong value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Flaw {
+    MaxLostIncrement,
+    MaxUndidDecrement,
+    SummedTwice,
+    AddedDuplicate,
+    Averaged,
+    Replaced,
+    EntryLowered,
+    RemovedForever,
+    Resurrected,
+    OrderDependent,
+}
+
+/// Why the latest merge kept every edit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Safeguard {
+    LuckyMax,
+    NoDuplicateYet,
+    DuplicateIgnored,
+    OwnEntries,
+    ObservedRemove,
+}
+
+/// A phone that shows a negative balance.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Overdraft {
+    pub phone: usize,
+    pub cause: Option<OverdraftCause>,
+}
+
+/// Why a balance is negative, according to what each phone had received when it made its edits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum OverdraftCause {
+    /// The edits that the phone has received add up to zero or more.
+    Miscounted,
+    /// The phone has a withdrawal, but not the deposits that covered it.
+    MissingDeposit { spender: usize, depositor: usize },
+    /// Each of these phones withdrew without having the other's withdrawal.
+    Concurrent([usize; 2]),
+}
+
+impl Outcome {
+    pub fn at(history: &History<Crdt>, at: Micros) -> Self {
+        let replicas = &history.world_at(at).replicas;
+        let events: Vec<&Event> = history.events_until(at).collect();
+        let find =
+            |verdict| replicas.phones().iter().find(|phone| replicas.verdict(phone) == verdict);
+
+        let mut kinds = events.iter().map(|event| &event.kind);
+        let attempt =
+            kinds.rfind(|kind| matches!(kind, EventKind::Edited(..) | EventKind::Rejected(..)));
+
+        if let Some(phone) = find(Verdict::Wrong) {
+            Self::Wrong(Flaw::find(replicas, phone))
+        } else if let Some(overdraft) = Overdraft::find(replicas) {
+            Self::Overdrawn(overdraft)
+        } else if replicas.is_bounded() && matches!(attempt, Some(EventKind::Rejected(..))) {
+            Self::OverShare
+        } else if find(Verdict::Behind).is_some() {
+            Self::Behind
+        } else if replicas.edit_count() == 0 {
+            Self::Unedited
+        } else {
+            Self::Synced(Safeguard::find(&events))
+        }
+    }
+}
+
+impl Flaw {
+    /// Reads the flaw from a wrong state. Only the max can go wrong in more than one way.
+    fn find(replicas: &Replicas, phone: &Phone) -> Option<Self> {
+        let is_too_high = phone.state.value() > replicas.expected_value(phone);
+        Some(match phone.state {
+            State::Counter(Counter::Plain(_, rule)) => match rule {
+                MergeRule::Max if is_too_high => Self::MaxUndidDecrement,
+                MergeRule::Max => Self::MaxLostIncrement,
+                MergeRule::Sum => Self::SummedTwice,
+                MergeRule::Increments => Self::AddedDuplicate,
+                MergeRule::Average => Self::Averaged,
+                MergeRule::Overwrite => Self::Replaced,
+            },
+            State::Counter(Counter::LwwRegister(..)) | State::Cart(Cart::LwwRegister(..)) => {
+                Self::Replaced
+            }
+            State::Counter(Counter::GrowOnly(_)) => Self::EntryLowered,
+            State::Cart(Cart::TwoPhaseSet(..)) => Self::RemovedForever,
+            State::Cart(Cart::MvRegister(_) | Cart::GSet(_)) => Self::Resurrected,
+            State::Text(_) => Self::OrderDependent,
+            State::Counter(_) | State::Cart(Cart::OrSet(..)) => return None,
+        })
+    }
+}
+
+impl Safeguard {
+    fn find(events: &[&Event]) -> Option<Self> {
+        let is_duplicate =
+            |event: &&Event| event.kind == EventKind::Redelivered && !event.merges.is_empty();
+        let latest = events.last()?;
+        let merge = latest.merges.last()?;
+
+        match merge.after {
+            State::Counter(Counter::Plain(_, MergeRule::Max)) => Some(Self::LuckyMax),
+            State::Counter(Counter::Plain(_, MergeRule::Increments)) => {
+                (!events.iter().any(is_duplicate)).then_some(Self::NoDuplicateYet)
+            }
+            State::Counter(Counter::Plain(..) | Counter::LwwRegister(..)) => None,
+            State::Counter(_) if is_duplicate(latest) => {
+                (merge.before == merge.after).then_some(Self::DuplicateIgnored)
+            }
+            State::Counter(_) => Some(Self::OwnEntries),
+            State::Cart(Cart::OrSet(..)) => Some(Self::ObservedRemove),
+            State::Cart(_) | State::Text(_) => None,
+        }
+    }
+}
+
+impl Overdraft {
+    /// Finds the first phone that shows a negative balance.
+    pub fn find(replicas: &Replicas) -> Option<Self> {
+        if replicas.data() != DataKind::Account {
+            return None;
+        }
+
+        let mut phones = replicas.phones().iter().enumerate();
+        let (index, phone) = phones.find(|(_, phone)| phone.state.value().size() < 0)?;
+        Some(Self { phone: index, cause: OverdraftCause::find(replicas, phone) })
+    }
+}
+
+impl OverdraftCause {
+    fn find(replicas: &Replicas, phone: &Phone) -> Option<Self> {
+        let balance = replicas.expected_value(phone).size();
+        if balance >= 0 {
+            return Some(Self::Miscounted);
+        }
+
+        let (received, missing): (Vec<_>, Vec<_>) =
+            replicas.edits().iter().partition(|edit| edit.is_included_in(phone.version));
+        let withdrawals = || received.iter().filter(|edit| edit.is_decrement());
+
+        let missing_deposit = withdrawals().find_map(|withdrawal| {
+            let mut unseen = missing.iter().filter(|edit| edit.is_included_in(withdrawal.version));
+            let is_covered = balance + unseen.clone().map(|edit| edit.delta()).sum::<i64>() >= 0;
+            let depositor = unseen.find(|edit| edit.delta() > 0)?.origin;
+            is_covered.then_some(Self::MissingDeposit { spender: withdrawal.origin, depositor })
+        });
+
+        let concurrent = withdrawals().find_map(|first| {
+            let second = withdrawals().find(|second| {
+                !first.is_included_in(second.version) && !second.is_included_in(first.version)
+            })?;
+            Some(Self::Concurrent([first.origin, second.origin]))
+        });
+        missing_deposit.or(concurrent)
+    }
+}
