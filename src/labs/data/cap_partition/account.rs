@@ -37,6 +37,11 @@ impl Account {
         self.paid[site.index()] > 0
     }
 
+    /// Returns whether `other` includes a payment that this replica doesn't.
+    pub fn lacks_payment_in(self, other: Self) -> bool {
+        self.paid.into_iter().zip(other.paid).any(|(ours, theirs)| ours < theirs)
+    }
+
     /// Records a payment.
     pub fn pay(&mut self, site: Site, now: Micros) {
         self.paid[site.index()] += 1;

@@ -6,7 +6,7 @@
 use std::collections::VecDeque;
 
 use super::account::{Account, PRICE};
-use super::event::{ClientRequest, Envelope, Event, Message, Reply, Scheduled};
+use super::event::{ClientRequest, Envelope, Event, Message, Reply, Scheduled, Staleness, Wait};
 use super::params::{LINKS, LinkState, Params, QuorumRule, ScriptedRequest, Site};
 use hb_sim::{Micros, Queue};
 
@@ -17,6 +17,8 @@ const PROCESSING_TIME: Micros = Micros::from_millis(2);
 /// Slack added to the timeout, so that a reply taking exactly the timeout is on time even though
 /// events are shifted by microseconds to keep them distinct.
 const GRACE: Micros = Micros(100);
+/// The number of sites that a round asks.
+const OTHER_SITES: u8 = 2;
 
 /// The simulation state.
 #[derive(Clone, Debug)]
@@ -72,6 +74,8 @@ struct Round {
     number: u16,
     /// The number of replies still needed.
     pending_replies: u8,
+    /// The number of sites whose request or reply was dropped.
+    unreachable: u8,
     /// Whether this is the write phase of a payment.
     is_write: bool,
     deadline: Micros,
@@ -113,9 +117,8 @@ impl Bank {
             Scheduled::Dequeue => self.start_request(),
             Scheduled::Processed => self.on_processed(),
             Scheduled::Arrival(envelope) => Some(self.deliver(envelope)),
-            Scheduled::Loss(envelope) => Some(Event::Lost(envelope)),
-            Scheduled::QuorumReached if self.round.is_write => self.finish_request(Reply::Paid),
-            Scheduled::QuorumReached => self.decide(),
+            Scheduled::Loss(envelope) => Some(self.lose(envelope)),
+            Scheduled::QuorumReached => self.on_quorum(),
             Scheduled::Timeout => self.on_timeout(),
             Scheduled::Heal => {
                 let event = self.heal();
@@ -151,6 +154,17 @@ impl Bank {
         !Site::ALL
             .into_iter()
             .any(|other| self.can_deliver(site, other) || self.can_deliver(other, site))
+    }
+
+    /// Returns the true balance if a payment in doubt takes effect, while a replica still has it.
+    pub(super) fn balance_in_doubt(&self) -> Option<i64> {
+        let possible = (self.true_balance - self.in_doubt).max(0)..self.true_balance;
+        self.replicas.into_iter().map(Account::balance).find(|balance| possible.contains(balance))
+    }
+
+    /// Returns the newest request at `site`.
+    pub(super) fn latest_request(&self, site: Site) -> Option<&ClientRequest> {
+        self.requests.iter().rfind(|request| request.site == site)
     }
 
     /// Starts a request, or queues it behind the one in progress.
@@ -193,6 +207,7 @@ impl Bank {
         self.round = Round {
             number: self.round.number + 1,
             pending_replies,
+            unreachable: 0,
             is_write: message != Message::Read,
             deadline,
         };
@@ -209,6 +224,8 @@ impl Bank {
             observed_balance: 0,
             true_balance: 0,
             timed_out: false,
+            wait: None,
+            staleness: None,
         };
 
         self.requests.push(request);
@@ -229,6 +246,7 @@ impl Bank {
 
     /// Decides the request from the local replica, which now includes all replies received.
     fn decide(&mut self) -> Option<Event> {
+        let staleness = self.staleness(self.requests.last()?.site);
         let request = self.requests.last_mut()?;
         request.observed_balance = self.replicas[request.site.index()].balance();
 
@@ -239,6 +257,7 @@ impl Bank {
             self.true_balance -= surfaced;
         }
         request.true_balance = self.true_balance;
+        request.staleness = staleness.filter(|_| request.observed_balance > request.true_balance);
         let request = *request;
 
         if !request.is_payment {
@@ -276,13 +295,51 @@ impl Bank {
         self.replicas[site.index()]
     }
 
+    /// Returns why a site lacks a payment that another site or a message has, if it does.
+    fn staleness(&self, site: Site) -> Option<Staleness> {
+        // Last write wins discards an older replica, so receiving that one wouldn't have helped.
+        let local = self.replicas[site.index()];
+        let is_news = |other| {
+            let mut merged = local;
+            merged.merge(other, self.params.merge_strategy);
+            local.lacks_payment_in(merged)
+        };
+
+        let mut incoming = self.queue.iter().filter_map(|(_, scheduled)| match scheduled {
+            Scheduled::Arrival(envelope) if envelope.to == site => envelope.message.account(),
+            _ => None,
+        });
+        if incoming.any(is_news) {
+            return Some(Staleness::InFlight);
+        }
+
+        let cause = if self.is_isolated(site) { Staleness::CutOff } else { Staleness::Missed };
+        self.replicas.into_iter().any(is_news).then_some(cause)
+    }
+
+    fn lose(&mut self, envelope: Envelope) -> Event {
+        if envelope.round == self.round.number && !matches!(envelope.message, Message::Replicate(_))
+        {
+            self.round.unreachable += 1;
+        }
+        Event::Lost(envelope)
+    }
+
+    fn on_quorum(&mut self) -> Option<Event> {
+        self.requests.last_mut()?.wait = Some(Wait::Answered);
+        if self.round.is_write { self.finish_request(Reply::Paid) } else { self.decide() }
+    }
+
     fn on_timeout(&mut self) -> Option<Event> {
         self.round.pending_replies = 0;
+        let rule = self.quorum_rule(self.requests.last()?);
+        let is_hopeless = self.round.unreachable + rule.required_replies() > OTHER_SITES;
+
         let request = self.requests.last_mut()?;
         request.timed_out = true;
-        let request = *request;
+        request.wait = Some(if is_hopeless { Wait::Unreachable(rule) } else { Wait::Late });
 
-        match self.quorum_rule(&request) {
+        match rule {
             QuorumRule::MajorityOrLocal if self.round.is_write => self.finish_request(Reply::Paid),
             QuorumRule::MajorityOrLocal => self.decide(),
             QuorumRule::Majority | QuorumRule::All if self.round.is_write => {
@@ -325,10 +382,7 @@ impl Bank {
 
     fn deliver(&mut self, envelope: Envelope) -> Event {
         let Envelope { from, to, round, message } = envelope;
-        if let Message::ReadResponse(account)
-        | Message::Write(account)
-        | Message::Replicate(account) = message
-        {
+        if let Some(account) = message.account() {
             self.merge_into(to, account);
         }
 

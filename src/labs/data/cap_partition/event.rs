@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::account::{Account, PRICE};
-use super::params::Site;
+use super::params::{QuorumRule, Site};
 use hb_sim::Micros;
 
 /// The response to a client.
@@ -37,6 +37,34 @@ pub struct ClientRequest {
     pub true_balance: i64,
     /// Whether the wait for other sites timed out.
     pub timed_out: bool,
+    /// How the latest wait for other sites ended, if there was one.
+    #[serde(skip)]
+    pub(super) wait: Option<Wait>,
+    /// Why the site's replica lacked a payment when it decided, if another still had that payment.
+    #[serde(skip)]
+    pub(super) staleness: Option<Staleness>,
+}
+
+/// How a site's wait for replies ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Wait {
+    /// Enough sites replied.
+    Answered,
+    /// So many messages were dropped that this rule could never be met.
+    Unreachable(QuorumRule),
+    /// The timeout came while messages were still on their way.
+    Late,
+}
+
+/// Why a replica lacks a payment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Staleness {
+    /// A message with the payment is on its way.
+    InFlight,
+    /// Both of the site's links are down.
+    CutOff,
+    /// Another site has the payment, and no message is bringing it.
+    Missed,
 }
 
 impl ClientRequest {
@@ -72,6 +100,18 @@ pub enum Message {
     WriteAck,
     /// Asks the receiver to merge this state, with no acknowledgment.
     Replicate(Account),
+}
+
+impl Message {
+    /// Returns the replica that the message carries.
+    pub const fn account(self) -> Option<Account> {
+        match self {
+            Self::ReadResponse(account) | Self::Write(account) | Self::Replicate(account) => {
+                Some(account)
+            }
+            Self::Read | Self::WriteAck => None,
+        }
+    }
 }
 
 /// A message in flight.

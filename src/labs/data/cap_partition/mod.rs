@@ -9,9 +9,14 @@ mod actions;
 mod bank;
 mod declaration;
 mod event;
+mod explanation;
+mod invariants;
 mod narration;
+mod outcome;
 mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -1,27 +1,11 @@
-//! Narration for a run: event descriptions, invariants, metrics, and the outcome.
+//! Narration for a run: event descriptions and metrics.
 
 use super::Metric;
 use super::account::{PRICE, format_dollars};
 use super::bank::Bank;
 use super::event::{ClientRequest, Envelope, Event, Message, Reply};
 use super::params::Site;
-use hb_sim::{Micros, Property, Violation, join_names, violated};
-
-/// All invariants, in display order.
-pub(super) const INVARIANTS: &[Property<Bank>] = &[
-    Property::new("one-copy", "C: consistency")
-        .description(
-            "Every response reflects all payments that completed before the request started: the \
-             account is linearizable.",
-        )
-        .check(|bank| require_none(bank, ClientRequest::is_wrong)),
-    Property::new("answers", "A: availability")
-        .description("Every request gets a non-error response. “Declined” counts as a response.")
-        .check(|bank| require_none(bank, |request| request.has_reply(Reply::Error))),
-    Property::new("nothing-forgotten", "No payment is lost")
-        .description("Once the replicas converge, they include every payment that was made.")
-        .check(require_no_lost_payment),
-];
+use hb_sim::{Micros, join_names};
 
 /// Describes an event in a sentence.
 pub(super) fn describe_event(event: &Event) -> String {
@@ -65,85 +49,16 @@ pub(super) fn describe_event(event: &Event) -> String {
     }
 }
 
-/// Describes the outcome of the run so far.
-pub(super) fn outcome(bank: &Bank) -> String {
-    if !bank.follows_script {
-        return describe_latest(bank);
-    }
-
-    let opening = bank.params.opening_balance;
-    let Some(longest) = max_latency(bank) else {
-        return format!("All three replicas show ${opening}, and West is about to pay ${PRICE}.");
-    };
-
-    let errors = describe_sites(
-        bank,
-        |request| request.has_reply(Reply::Error),
-        ["gets an error", "get errors"],
-    );
-    if total_paid(bank) > opening {
-        let suffix = errors.map(|errors| format!(" {errors}."));
-        return describe_payments(bank) + &suffix.unwrap_or_default();
-    }
-
-    match (describe_stale_responses(bank), errors) {
-        (None, None) => format!("Every response is correct, and the slowest takes {longest}."),
-        (Some(stale), None) => format!("Every request completes within {longest}, but {stale}."),
-        (None, Some(errors)) => format!("No response is wrong, but {errors}."),
-        (Some(stale), Some(errors)) => format!("{stale}, and {errors}."),
-    }
-}
-
-/// Describes the first wrong response in a clause, naming every site that gave the same one.
-fn describe_stale_responses(bank: &Bank) -> Option<String> {
-    let first = bank.requests.iter().find(|request| request.is_wrong())?;
-    let balances = |request: &ClientRequest| [request.observed_balance, request.true_balance];
-    let subject = describe_sites(
-        bank,
-        |request| request.is_wrong() && balances(request) == balances(first),
-        ["shows", "show"],
-    )?;
-
-    let [shown, left] = balances(first).map(format_dollars);
-    Some(format!("{subject} {shown} when only {left} is left"))
-}
-
-/// Describes the network and the latest request, which is what the user is waiting for.
-fn describe_latest(bank: &Bank) -> String {
-    let isolated: Vec<_> = Site::ALL.into_iter().filter(|site| bank.is_isolated(*site)).collect();
-    let [first, others @ ..] = bank.replicas.map(|replica| replica.balance());
-    let network = match isolated[..] {
-        [] if bank.is_partitioned() => "The network is partially partitioned.".to_owned(),
-        [] if others == [first; 2] => format!("All replicas now have {}.", format_dollars(first)),
-        [] => "Every link is up.".to_owned(),
-        [site] => format!("{} is isolated.", site.name()),
-        _ => "Every link is down.".to_owned(),
-    };
-
-    match bank.requests.last() {
-        Some(request) => {
-            format!("{network} Request {}: {}", bank.requests.len(), describe_result(request))
-        }
-        None => format!("{network} Pay or read at any site."),
-    }
-}
-
-/// Returns the invariants covered by the outcome text.
-pub(super) fn reported_invariants(bank: &Bank) -> &'static [&'static str] {
-    let is_reported = if bank.follows_script {
-        INVARIANTS.iter().any(|invariant| (invariant.check)(bank).is_err())
-    } else {
-        let latest = bank.requests.last();
-        latest.is_some_and(|request| request.is_wrong() || request.has_reply(Reply::Error))
-    };
-    if is_reported { &["one-copy", "answers", "nothing-forgotten"] } else { &[] }
-}
-
 /// Describes the network, the requests, and the replicas, as a view's text equivalent.
 pub(super) fn describe_state(bank: &Bank) -> String {
     let isolated = Site::ALL.into_iter().filter(|site| bank.is_isolated(*site));
     let mut sentences: Vec<String> =
         isolated.map(|site| format!("{} is isolated.", site.name())).collect();
+    let connected = || Site::ALL.into_iter().filter(|site| !bank.is_isolated(*site));
+    for from in connected() {
+        let blocked = connected().filter(|to| *to != from && !bank.can_deliver(from, *to));
+        sentences.extend(blocked.map(|to| format!("{} can’t reach {}.", from.name(), to.name())));
+    }
     sentences.extend(bank.requests.iter().map(describe_result));
 
     let balances = bank.replicas.map(|replica| format_dollars(replica.balance()));
@@ -180,7 +95,8 @@ fn describe_message(envelope: Envelope) -> String {
     }
 }
 
-fn describe_result(request: &ClientRequest) -> String {
+/// Describes the response to a request.
+pub(super) fn describe_result(request: &ClientRequest) -> String {
     let site = request.site.name();
     let Some((latency, reply)) = request.response else {
         return format!("{site} is waiting.");
@@ -205,33 +121,6 @@ fn describe_result(request: &ClientRequest) -> String {
     format!("After {latency}, {site} {action}{reason}{correction}.")
 }
 
-fn require_no_lost_payment(bank: &Bank) -> Result<(), Violation> {
-    let expected = bank.params.opening_balance - total_paid(bank);
-    match converged_balance(bank) {
-        Some(balance) if balance > expected => violated(describe_payments(bank)),
-        _ => Ok(()),
-    }
-}
-
-fn require_none(bank: &Bank, is_violation: fn(&ClientRequest) -> bool) -> Result<(), Violation> {
-    let violation = bank.requests.iter().find(|request| is_violation(request));
-    violation.map_or(Ok(()), |request| violated(describe_result(request)))
-}
-
-/// Lists the sites with a matching request, followed by the singular or plural verb.
-fn describe_sites(
-    bank: &Bank,
-    predicate: impl Fn(&ClientRequest) -> bool,
-    [singular, plural]: [&str; 2],
-) -> Option<String> {
-    let has_match = |site: &Site| {
-        bank.requests.iter().any(|request| request.site == *site && predicate(request))
-    };
-    let names: Vec<&str> = Site::ALL.into_iter().filter(has_match).map(Site::name).collect();
-    let verb = if names.len() == 1 { singular } else { plural };
-    (!names.is_empty()).then(|| format!("{} {verb}", join_names(&names)))
-}
-
 /// Returns the longest time that a client has waited for a response or an error.
 pub(super) fn max_latency(bank: &Bank) -> Option<Micros> {
     let responses = bank.requests.iter().filter_map(|request| request.response);
@@ -249,7 +138,14 @@ pub(super) fn converged_balance(bank: &Bank) -> Option<i64> {
     (west == north && north == east).then(|| west.balance())
 }
 
-fn describe_payments(bank: &Bank) -> String {
+/// Returns the dollars in acknowledged payments that the converged replicas lack, if any.
+pub(super) fn lost_dollars(bank: &Bank) -> Option<i64> {
+    let expected = bank.params.opening_balance - total_paid(bank);
+    Some(converged_balance(bank)? - expected).filter(|lost| *lost > 0)
+}
+
+/// Compares the payments with the replicas, after an overdraft or a lost payment.
+pub(super) fn describe_payments(bank: &Bank) -> String {
     let opening = bank.params.opening_balance;
     let paid = total_paid(bank);
     let true_balance = opening - paid;

@@ -3,7 +3,9 @@
 use super::account::PRICE;
 use super::params::{MergeStrategy, QuorumRule};
 use super::{Bank, LAB, Reply, params};
-use hb_sim::{Action, History, Random, Run, link};
+use hb_sim::{Action, History, InvariantStatus, Random, Run, link};
+
+hb_test_support::lab_helpers!(Bank);
 
 fn random_run(random: &mut Random) -> Run {
     LAB.parameters.iter().fold(Run::new(&LAB), |run, parameter| {
@@ -74,5 +76,18 @@ fn invariants_hold_for_random_parameters() {
         if bank.params.heals {
             assert!(bank.replicas.iter().all(|replica| *replica == bank.replicas[0]), "{run:?}");
         }
+    }
+}
+
+#[test]
+fn each_invariant_can_be_untested_hold_or_fail() {
+    for (id, failing) in [
+        ("one-copy", "scenario=available"),
+        ("answers", "scenario=consistent"),
+        ("nothing-forgotten", "scenario=double-spend"),
+    ] {
+        assert_eq!(invariant_status("scripted=off", id), InvariantStatus::NotTested);
+        assert_eq!(invariant_status("scenario=no-partition", id), InvariantStatus::Holds);
+        assert_eq!(invariant_status(failing, id), InvariantStatus::Violated);
     }
 }

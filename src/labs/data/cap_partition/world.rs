@@ -4,10 +4,12 @@ use super::actions::{HEAL_ACTION, ISOLATE_ACTION, PAY_ACTION, READ_ACTION};
 use super::bank::{Bank, Submission};
 use super::declaration::LAB;
 use super::event::{Event, Scheduled};
+use super::outcome::Outcome;
 use super::params::{Params, Site};
-use super::{Metric, narration};
+use super::{Metric, invariants, narration};
 use hb_sim::{
-    Action, Config, EventClass, History, Importance, Lab, Micros, Property, Queue, World,
+    Action, Config, EventClass, Explanation, History, Importance, Lab, Micros, Property, Queue,
+    World,
 };
 
 impl World for Bank {
@@ -61,16 +63,13 @@ impl World for Bank {
         }
     }
 
-    fn outcome(&self) -> Option<String> {
-        Some(narration::outcome(self))
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        let bank = history.world_at(at);
+        Some(Outcome::of(&bank).explain(&bank))
     }
 
     fn properties() -> &'static [Property<Self>] {
-        narration::INVARIANTS
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        narration::reported_invariants(&history.world_at(at))
+        invariants::ALL
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {

@@ -1,7 +1,7 @@
 //! The lab's scene: three sites with a copy of the balance, their clients, and the links between
 //! them.
 
-pub mod layout;
+pub(super) mod layout;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -17,6 +17,7 @@ use self::layout::Layout;
 use super::account::format_dollars;
 use super::event::{Envelope, Event, Message as Payload, Scheduled};
 use super::narration::{describe_state, max_latency};
+use super::outcome::Outcome;
 use super::params::{LINKS, LinkState};
 use super::{Bank, Reply, Site};
 
@@ -31,18 +32,17 @@ const MAX_MESSAGES: usize = 12;
 pub fn draw(history: &History<Bank>, at: Micros, canvas: Canvas) -> Scene {
     let at = at.min(history.end());
     let bank = history.world_at(at);
-    let mut painter = Painter {
-        scene: Scene::new(canvas, describe_state(&bank)),
-        layout: Layout { canvas },
-        bank: &bank,
-    };
+    let explanation = Outcome::of(&bank).explain(&bank);
+    let description = format!("{} {}", explanation.headline, describe_state(&bank));
+    let mut painter =
+        Painter { scene: Scene::new(canvas, description), layout: Layout { canvas }, bank: &bank };
 
     for (node, site) in (1..).zip(Site::ALL) {
         painter.replica(node, site);
         painter.client(site);
     }
     painter.partition();
-    if let Some(text) = wording::callout(&bank) {
+    if let Some(text) = explanation.callout {
         let callout = Callout::new(&text, painter.layout.callout(), canvas.bounds().width());
         painter.scene.add("callout", callout);
     }
@@ -73,8 +73,10 @@ pub fn stats(history: &History<Bank>, at: Micros) -> Vec<Stat> {
         count("Errors", errors)
     };
 
+    let balances = [bank.true_balance].into_iter().chain(bank.balance_in_doubt());
+    let balances: Vec<String> = balances.map(format_dollars).collect();
     vec![
-        Stat::new("True balance", format_dollars(bank.true_balance), CURRENT),
+        Stat::new("True balance", balances.join(" or "), CURRENT),
         count("Wrong answers", wrong),
         cost,
     ]
@@ -113,12 +115,7 @@ fn last_messages(history: &History<Bank>, at: Micros) -> [Option<Trip>; 3] {
 }
 
 fn balance_in(payload: Payload) -> Option<i64> {
-    match payload {
-        Payload::ReadResponse(account) | Payload::Write(account) | Payload::Replicate(account) => {
-            Some(account.balance())
-        }
-        Payload::Read | Payload::WriteAck => None,
-    }
+    Some(payload.account()?.balance())
 }
 
 /// Adds the parts of one moment to a scene.
@@ -148,7 +145,7 @@ impl Painter<'_> {
         let key = |part| format!("{}/{part}", site.name());
         self.scene.add(key("client"), Actor::new(Icon::Person, self.layout.client(site), CLIENT));
 
-        let request = wording::latest_request(self.bank, site);
+        let request = self.bank.latest_request(site);
         let [(mut activity_at, activity_align), (result_at, result_align)] =
             self.layout.captions(site);
         if request.is_none() {
@@ -163,7 +160,7 @@ impl Painter<'_> {
             return;
         };
 
-        let (text, tone) = wording::result(self.bank, request);
+        let (text, tone) = wording::result(request);
         let pill = Pill::new(text, result_at, tone).align(result_align);
         self.scene.add(key("result"), if tone == Tone::Red { pill.filled() } else { pill });
 

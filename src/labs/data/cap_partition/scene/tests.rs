@@ -46,7 +46,12 @@ fn the_callout_explains_each_kind_of_failure() {
     for (link, expected) in [
         ("scenario=consistent", "East couldn’t reach a majority, so it refused."),
         ("write-quorum=all", "West couldn’t reach all three sites, so it refused."),
-        ("scenario=double-spend", "Two sites paid, and the merge lost $200."),
+        ("scenario=double-spend", "The sites paid separately, and the merge lost $200."),
+        ("scenario=partial-partition;rtt=120ms", "East timed out before replies could arrive."),
+        (
+            "scenario=manual;do=1ms:pay:n1,2ms:read:n3,20ms:isolate:n3",
+            "East answered before the update arrived.",
+        ),
         ("scenario=double-spend;merge=union", "The bank paid $400 from a $300 balance."),
         ("scenario=in-doubt", "East’s payment timed out, but wasn’t undone."),
     ] {
