@@ -34,7 +34,7 @@ fn textbook_examples() -> String {
         "sequential",
         "linearizable",
     ];
-    // Ann and Ben write x. Cleo reads Ben's value and then Ann's.
+    // Ana and Ben write x. Cleo reads Ben's value and then Ana's.
     let common = "a:wx1:0-20,b:wx2:50-70,c:rx2:80-90,c:rx1:100-110";
     let examples = [
         "d:rx2:70-80,d:rx1:100-110",

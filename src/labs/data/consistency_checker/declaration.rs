@@ -54,7 +54,7 @@ const SCENARIOS: &[Scenario] = &[
         )
         .visualization("bars")
         .prompt(
-            "Cleo sees y written first, and Ann sees x written first: select their names, then \
+            "Cleo sees y written first, and Ana sees x written first: select their names, then \
              select “sequential” to require a single order.",
         ),
     Scenario::new("reply-first", "Reply before question")
@@ -63,7 +63,7 @@ const SCENARIOS: &[Scenario] = &[
              model=causal",
         )
         .prompt(
-            "A causal chain leads from Ann’s write to the read that misses it: break the chain by \
+            "A causal chain leads from Ana’s write to the read that misses it: break the chain by \
              changing what Ben read.",
         ),
     Scenario::new("quorum", "Quorum overlap isn’t enough")
@@ -80,14 +80,14 @@ const SCENARIOS: &[Scenario] = &[
         )
         .visualization("bars")
         .prompt(
-            "Ann can’t see her own write: select her read to fix that. Then make Cleo read x = 0. \
+            "Ana can’t see her own write: select her read to fix that. Then make Cleo read x = 0. \
              Which guarantee fails now?",
         ),
     Scenario::new("build", "Build your own")
         .run("input=a:wx1:0-16,b:rx1:24-36;model=monotonic-reads")
         .visualization("bars")
         .prompt(
-            "Ben has seen Ann’s write. Add another read for Ben, then select it so that he goes \
+            "Ben has seen Ana’s write. Add another read for Ben, then select it so that he goes \
              back in time.",
         ),
     Scenario::new("jepsen", "Check a Jepsen history")

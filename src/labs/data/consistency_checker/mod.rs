@@ -8,12 +8,16 @@
 mod conflict;
 mod declaration;
 pub mod edit;
+mod explanation;
 pub mod import;
-mod narration;
+mod invariants;
 pub mod operation;
 mod order;
+mod outcome;
 mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 mod session;
 #[cfg(test)]
 mod tests;
@@ -26,4 +30,4 @@ use declaration::Metric;
 use operation::OpSet;
 pub use operation::Operation;
 use order::Model;
-use world::Checker;
+pub use world::Checker;

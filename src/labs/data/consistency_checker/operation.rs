@@ -5,7 +5,7 @@ use std::fmt;
 use hb_sim::parameter::quote;
 
 /// The client names, from top to bottom.
-pub const CLIENTS: [&str; 6] = ["Ann", "Ben", "Cleo", "Dora", "Eli", "Fay"];
+pub const CLIENTS: [&str; 6] = ["Ana", "Ben", "Cleo", "Dora", "Eli", "Fay"];
 /// The object names.
 pub const OBJECTS: [char; 3] = ['x', 'y', 'z'];
 /// The maximum number of operations in an editable history.
@@ -16,7 +16,7 @@ const MAX_NUMBER: i64 = 999;
 /// A read or write as observed by its client. Writes to an object have unique values, so a read's
 /// result identifies the write it observed.
 ///
-/// In a run's input, `a:wx1:0-20` is Ann's write of x = 1 from 0 to 20 ms.
+/// In a run's input, `a:wx1:0-20` is Ana's write of x = 1 from 0 to 20 ms.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Operation {
     /// An index into [`CLIENTS`].
@@ -86,9 +86,14 @@ impl Operation {
         }
     }
 
-    /// Formats the operation with its client, as in `Ann’s W(x,1)`.
+    /// Formats the operation with its client, as in `Ana’s W(x,1)`.
     pub fn name(&self) -> String {
         format!("{}’s {}", CLIENTS[self.client], self.notation())
+    }
+
+    /// Formats the value that is written or read, as in `x = 1`.
+    pub fn equation(&self) -> String {
+        format!("{} = {}", self.object_name(), self.value)
     }
 
     /// Returns the object's name.

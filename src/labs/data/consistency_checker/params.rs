@@ -25,8 +25,8 @@ parameters! {
 choices! {
     /// The options for “Order shown”.
     pub enum Client {
-        /// Ann’s operations, plus all writes.
-        Ann = ("ann", "Ann’s"),
+        /// Ana’s operations, plus all writes.
+        Ana = ("ann", "Ana’s"),
         /// Ben’s operations, plus all writes.
         Ben = ("ben", "Ben’s"),
         /// Cleo’s operations, plus all writes.

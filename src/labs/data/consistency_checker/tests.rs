@@ -8,8 +8,20 @@ use super::conflict::Conflict;
 use super::edit::Edit;
 use super::import::{self, Report, Request, Verdict};
 use super::operation::{MAX_OPERATIONS, count_changes, delay_reads, encode, parse};
-use super::{LAB, Model, OpSet};
-use hb_sim::Run;
+use super::{Checker, LAB, Model, OpSet, invariants};
+use hb_sim::{InvariantStatus, Run};
+
+hb_test_support::lab_helpers!(Checker);
+
+#[test]
+fn each_invariant_depends_on_a_read() {
+    for id in invariants::IDS {
+        let status = |read| invariant_status(&format!("input=a:wx1:0-10{read}"), id);
+        assert_eq!(status(""), InvariantStatus::NotTested);
+        assert_eq!(status(",a:rx1:20-30"), InvariantStatus::Holds);
+        assert_eq!(status(",a:rx0:20-30"), InvariantStatus::Violated);
+    }
+}
 
 #[test]
 fn a_delay_applies_only_to_reads_of_a_write_in_progress() {

@@ -7,13 +7,14 @@ use serde::Serialize;
 
 use super::conflict::Conflict;
 use super::declaration::LAB;
-use super::narration::verdict;
+use super::explanation::verdict;
 use super::operation::{self, OpSet, Operation};
 use super::order::Model;
-use super::{Metric, params};
+use super::outcome::Outcome;
+use super::{Metric, invariants, params};
 use hb_sim::{
-    Config, EventClass, History, Importance, Lab, MS, Micros, Property, Queue, Run, Violation,
-    World, join_names, violated,
+    Config, EventClass, Explanation, History, Importance, Lab, MS, Micros, Property, Queue, Run,
+    World, join_names,
 };
 
 /// A history and how much of it has completed.
@@ -64,25 +65,9 @@ impl Checker {
         Conflict::find(self.model, &self.operations, self.checked_operations())
     }
 
-    fn verdict(&self, model: Model) -> String {
+    /// Says whether `model` allows the history so far, and why.
+    pub(super) fn verdict(&self, model: Model) -> String {
         verdict(model, &self.operations, self.checked_operations(), self.shown_client)
-    }
-
-    fn check(&self, model: Model) -> Result<(), Violation> {
-        if self.satisfies(model) || !self.model.implies(model) {
-            Ok(())
-        } else {
-            violated(self.verdict(model))
-        }
-    }
-
-    fn check_session_guarantees(&self) -> Result<(), Violation> {
-        let mut guarantees = Model::ALL.into_iter().filter(|model| model.is_session_guarantee());
-        guarantees.try_for_each(|guarantee| self.check(guarantee))
-    }
-
-    fn skip_reason(&self, model: Model) -> Option<&'static str> {
-        (!self.model.implies(model)).then_some("The selected model doesn’t guarantee this.")
     }
 }
 
@@ -163,27 +148,13 @@ impl World for Checker {
         if event.violated.is_empty() { Importance::Normal } else { Importance::Setback }
     }
 
-    fn outcome(&self) -> Option<String> {
-        Some(if self.operations.is_empty() {
-            "The history is empty. Add a write and a read.".to_owned()
-        } else if self.returned.is_empty() {
-            "No operation has returned yet.".to_owned()
-        } else {
-            self.verdict(self.model)
-        })
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        let world = history.world_at(at);
+        Some(Outcome::of(&world).explain(&world))
     }
 
     fn properties() -> &'static [Property<Self>] {
-        INVARIANTS
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        let world = history.world_at(at);
-        if world.satisfies(world.model) {
-            &[]
-        } else {
-            &["linearizable", "sequential", "causal", "pram", "session"]
-        }
+        invariants::ALL
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
@@ -207,37 +178,3 @@ impl World for Checker {
         })
     }
 }
-
-/// The models as invariants. Only the selected model and those it implies are checked.
-const INVARIANTS: &[Property<Checker>] = &[
-    Property::new("linearizable", "Linearizable")
-        .description(
-            "Every operation takes effect at a single point between its invocation and its \
-             response.",
-        )
-        .check(|world: &Checker| world.check(Model::Linearizable))
-        .skip_reason(|world| world.skip_reason(Model::Linearizable)),
-    Property::new("sequential", "Sequentially consistent")
-        .description(
-            "A single order of all operations explains every read and preserves each client’s \
-             program order.",
-        )
-        .check(|world: &Checker| world.check(Model::Sequential))
-        .skip_reason(|world| world.skip_reason(Model::Sequential)),
-    Property::new("causal", "Causally consistent")
-        .description(
-            "Each client’s reads are explained by an order in which causes precede their effects.",
-        )
-        .check(|world: &Checker| world.check(Model::Causal))
-        .skip_reason(|world| world.skip_reason(Model::Causal)),
-    Property::new("pram", "PRAM (pipelined RAM)")
-        .description(
-            "Each client’s reads are explained by an order that preserves each writer’s program \
-             order.",
-        )
-        .check(|world: &Checker| world.check(Model::Pram))
-        .skip_reason(|world| world.skip_reason(Model::Pram)),
-    Property::new("session", "Session guarantees")
-        .description("No read violates a session guarantee that the selected model includes.")
-        .check(Checker::check_session_guarantees),
-];

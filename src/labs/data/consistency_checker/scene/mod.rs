@@ -1,7 +1,6 @@
 //! The lab's scene: each client's requests on a timeline, above a single copy of the data that
 //! tries to give the same results. The simplest stale read gets its own picture, in [`reversal`].
 
-mod explanation;
 mod layout;
 mod points;
 mod reversal;
@@ -19,11 +18,11 @@ use hb_diagram::scene::{
 };
 use hb_sim::{History, MS, Micros, cast};
 
-use self::explanation::Explanation;
 use self::layout::{BarText, Layout};
 use self::reversal::Reversal;
 use super::conflict::Conflict;
 use super::operation::{CLIENTS, OBJECTS};
+use super::outcome::Outcome;
 use super::{Checker, OpSet};
 
 /// The color of each client, and of the values that it writes.
@@ -36,38 +35,37 @@ pub fn draw(history: &History<Checker>, at: Micros, canvas: Canvas) -> Scene {
     let now = at.signed() / MS;
     let world = history.world_at(at);
     let operations = world.operations();
-    let explanation = Explanation::of(&world);
+    let outcome = Outcome::of(&world);
 
     let started = OpSet::matching(operations, |operation| operation.start <= now);
     let has_copy = !world.model.is_session_guarantee();
-    let priorities = priorities(&world, &explanation, started);
+    let priorities = priorities(&world, &outcome, started);
     let layout = Layout::new(canvas, operations, has_copy, priorities.into_iter());
 
     // A read can return a value from the future, whose write must then be drawn early.
-    let is_due = |index: &usize| started.contains(*index) || explanation.allowed.contains(*index);
+    let is_due = |index: &usize| started.contains(*index) || outcome.allowed.contains(*index);
     let bars: BTreeMap<usize, Rect> = layout
         .shown
         .indices()
         .filter(is_due)
         .map(|index| (index, layout.bar(index, now)))
         .collect();
-    let effects = effects(&explanation, &bars, layout.plot());
+    let effects = effects(&outcome, &bars, layout.plot());
 
-    let moved = effects.iter().find(|effect| !points::spans(effect.bar, effect.x));
-    let moved = moved.map(|effect| &operations[effect.operation]);
-    let callout = wording::callout(&world, &explanation, moved);
-
+    let explanation = outcome.explain(&world);
     let mut painter = Painter {
-        scene: Scene::new(canvas, wording::description(&world, now, &callout)),
+        scene: Scene::new(canvas, wording::description(&world, now, &explanation)),
         world: &world,
-        explanation: &explanation,
+        outcome: &outcome,
         layout,
         bars: &bars,
         effects: &effects,
     };
-    painter.verdict(&callout);
-    if let Some(reversal) = Reversal::of(&world, &explanation) {
+    painter.verdict(explanation.callout.as_deref().unwrap_or_default());
+    if let Some(reversal) = Reversal::of(&world, &outcome) {
         reversal.draw(&mut painter.scene, canvas);
+        // A history records no copies, so this cause is only an example.
+        painter.note("a possible cause");
         return painter.scene;
     }
 
@@ -80,7 +78,7 @@ pub fn draw(history: &History<Checker>, at: Micros, canvas: Canvas) -> Scene {
     for effect in &effects {
         painter.effect(effect);
     }
-    for &read in &explanation.impossible {
+    for &read in &outcome.impossible {
         painter.impossible(read);
     }
     if canvas == Canvas::Wide {
@@ -93,7 +91,7 @@ pub fn draw(history: &History<Checker>, at: Micros, canvas: Canvas) -> Scene {
 pub fn stats(history: &History<Checker>, at: Micros) -> Vec<Stat> {
     let world = history.world_at(at.min(history.end()));
     let reads = world.returned.filter(world.operations(), |operation| !operation.is_write);
-    let impossible = Explanation::of(&world).impossible.len();
+    let impossible = Outcome::of(&world).impossible.len();
 
     let tone = if impossible == 0 { Tone::Ink } else { Tone::Red };
     vec![
@@ -104,12 +102,12 @@ pub fn stats(history: &History<Checker>, at: Micros) -> Vec<Stat> {
 
 /// Ranks the operations of a history that is too long to show: the first violation, and then the
 /// newest.
-fn priorities(world: &Checker, explanation: &Explanation, started: OpSet) -> Vec<usize> {
+fn priorities(world: &Checker, outcome: &Outcome, started: OpSet) -> Vec<usize> {
     let operations = world.operations();
-    let conflict = explanation
+    let conflict = outcome
         .impossible
         .first()
-        .and_then(|read| Conflict::find(world.model, operations, explanation.allowed.with(*read)));
+        .and_then(|read| Conflict::find(world.model, operations, outcome.allowed.with(*read)));
     let is_evidence =
         |index| conflict.as_ref().is_some_and(|conflict| conflict.operations.contains(index));
 
@@ -126,9 +124,9 @@ struct Effect {
     x: f64,
 }
 
-/// Places the operations that are both drawn and in the explanation's order.
-fn effects(explanation: &Explanation, bars: &BTreeMap<usize, Rect>, plot: Rect) -> Vec<Effect> {
-    let drawn = explanation.order.iter().filter_map(|index| Some((*index, *bars.get(index)?)));
+/// Places the operations that are both drawn and in the outcome's order.
+fn effects(outcome: &Outcome, bars: &BTreeMap<usize, Rect>, plot: Rect) -> Vec<Effect> {
+    let drawn = outcome.order.iter().filter_map(|index| Some((*index, *bars.get(index)?)));
     let order: Vec<Rect> = drawn.clone().map(|(_, bar)| bar).collect();
     let all: Vec<Rect> = bars.values().copied().collect();
 
@@ -140,7 +138,7 @@ fn effects(explanation: &Explanation, bars: &BTreeMap<usize, Rect>, plot: Rect) 
 struct Painter<'a> {
     scene: Scene,
     world: &'a Checker,
-    explanation: &'a Explanation,
+    outcome: &'a Outcome,
     layout: Layout<'a>,
     /// The bar of each operation that is drawn, by its index.
     bars: &'a BTreeMap<usize, Rect>,
@@ -152,7 +150,7 @@ impl Painter<'_> {
     fn verdict(&mut self, reason: &str) {
         let canvas = self.layout.canvas;
         let start = self.layout.heading();
-        let tone = if self.explanation.impossible.is_empty() { Tone::Green } else { Tone::Red };
+        let tone = if self.outcome.impossible.is_empty() { Tone::Green } else { Tone::Red };
         let verdict = Pill::new(wording::verdict(self.world, canvas), start, tone);
         self.scene.add("verdict", verdict.align(Align::Start));
 
@@ -168,6 +166,10 @@ impl Painter<'_> {
         let shown = self.layout.shown.indices().count();
         let note =
             if shown < total { format!("{shown} of {total} shown") } else { "time →".to_owned() };
+        self.note(&note);
+    }
+
+    fn note(&mut self, note: &str) {
         let end = Point::new(self.layout.plot().right, self.layout.heading().y);
         self.scene.add_first_that_fits("note", [Label::note(note, end).align(Align::End)]);
     }
@@ -204,7 +206,7 @@ impl Painter<'_> {
             return;
         }
         let bounds = self.layout.copy();
-        let name = match self.explanation.client {
+        let name = match self.outcome.client {
             Some(client) => format!("{} sees", CLIENTS[client]),
             None => "Ideal copy".to_owned(),
         };
@@ -234,7 +236,7 @@ impl Painter<'_> {
         self.scene.add(&key, Group { bounds, tone });
 
         let equation = format!("{} = {value}", OBJECTS[object]);
-        let sentence = self.explanation.client.is_none().then(|| format!("holds {equation}"));
+        let sentence = self.outcome.client.is_none().then(|| format!("holds {equation}"));
         let texts = sentence.into_iter().chain([equation, value.to_string()]);
         let size = self.layout.canvas.pick(13.0, 15.0);
         let labels = texts.map(|text| Label::new(text, bounds.center(), tone).size(size));
@@ -247,7 +249,7 @@ impl Painter<'_> {
         let operation = &self.world.operations()[index];
         let key = format!("operation/{index}");
         let has_returned = self.world.returned.contains(index);
-        let is_impossible = self.explanation.impossible.contains(&index);
+        let is_impossible = self.outcome.impossible.contains(&index);
         let tone = if is_impossible { Tone::Red } else { TONES[operation.client] };
         self.scene.add(&key, Group { bounds, tone });
 
@@ -334,7 +336,7 @@ impl Painter<'_> {
         let operations = self.world.operations();
         let read = &operations[index];
 
-        let is_stale = self.explanation.newer_than(read, operations).is_some();
+        let is_stale = self.outcome.newer_than(read, operations).is_some();
         let text = if is_stale { "✗ stale" } else { "✗ impossible" };
         let pill = |anchor| Pill::new(text, anchor, Tone::Red).filled();
         let mut pills = vec![

@@ -7,9 +7,9 @@ use hb_diagram::scene::{
 };
 use hb_sim::cast;
 
-use super::explanation::Explanation;
 use super::{TONES, wording};
 use crate::consistency_checker::operation::CLIENTS;
+use crate::consistency_checker::outcome::Outcome;
 use crate::consistency_checker::{Checker, Model, Operation};
 
 /// The gap between an icon and the text beside it.
@@ -27,14 +27,14 @@ pub(super) struct Reversal<'a> {
 
 impl<'a> Reversal<'a> {
     /// Finds a reversal that makes up the whole history, with a different client in each role.
-    pub(super) fn of(world: &'a Checker, explanation: &Explanation) -> Option<Self> {
+    pub(super) fn of(world: &'a Checker, outcome: &Outcome) -> Option<Self> {
         let operations = world.operations();
         if world.model != Model::Linearizable || operations.len() != 3 {
             return None;
         }
 
-        let stale = &operations[*explanation.impossible.first()?];
-        let fresh = explanation.newer_than(stale, operations).filter(|newer| !newer.is_write)?;
+        let stale = &operations[*outcome.impossible.first()?];
+        let fresh = outcome.newer_than(stale, operations).filter(|newer| !newer.is_write)?;
         let write = operations.iter().find(|write| write.is_read_by(fresh))?;
         let are_distinct =
             fresh.client != stale.client && ![fresh.client, stale.client].contains(&write.client);

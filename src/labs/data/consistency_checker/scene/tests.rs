@@ -60,6 +60,7 @@ fn a_result_is_hidden_until_its_response() {
 #[test]
 fn a_stale_read_is_blamed_on_what_had_already_returned() {
     assert_eq!(text(REVERSAL, "verdict"), "✗ Doesn’t act like one copy (not linearizable)");
+    assert_eq!(text(REVERSAL, "note"), "a possible cause");
     assert_eq!(text(REVERSAL, "stale"), "✗ stale");
     assert_eq!(text(REVERSAL, "Cleo/read"), "3. Then Cleo reads 0");
     assert_eq!(

@@ -70,7 +70,7 @@ mod tests {
     /// The width that a target must exceed even between close neighbors.
     const MIN_TARGET_WIDTH: f64 = 7.0;
 
-    /// Returns the spans of Ann's two operations from left to right, given their start times and
+    /// Returns the spans of Ana's two operations from left to right, given their start times and
     /// durations.
     fn spans(bars: [(i64, i64); 2]) -> Vec<Span> {
         let ops = bars.map(|(start, duration)| Operation {

@@ -1,10 +1,93 @@
-//! Describes a verdict in a sentence.
+//! The words for a verdict and its [`Outcome`].
 
 use super::conflict::{Conflict, EdgeKind};
 use super::operation::{CLIENTS, OpSet, Operation};
 use super::order::Model;
+use super::outcome::Outcome;
 use super::session::Anomaly;
-use hb_sim::{capitalize, join_names};
+use super::{Checker, invariants};
+use hb_sim::prose::as_sentence;
+use hb_sim::{Explanation, capitalize, join_names};
+
+impl Outcome {
+    /// Words the outcome, given the world that it was read from.
+    pub(super) fn explain(&self, world: &Checker) -> Explanation {
+        let headline = if world.operations().is_empty() {
+            "The history is empty. Add a write and a read.".to_owned()
+        } else if world.returned.is_empty() {
+            "No operation has returned yet.".to_owned()
+        } else {
+            world.verdict(world.model)
+        };
+
+        let violations = if self.impossible.is_empty() { &[] } else { invariants::IDS };
+        Explanation::new(headline).with_callout(callout(world, self)).violating(violations)
+    }
+}
+
+/// Explains the verdict. A line break marks where a phone wraps it.
+fn callout(world: &Checker, outcome: &Outcome) -> String {
+    if let Some(&read) = outcome.impossible.first() {
+        return violation(world, outcome, read);
+    }
+
+    if world.operations().is_empty() {
+        return "The history is empty.".to_owned();
+    }
+    if world.returned.is_empty() {
+        return "No request has been answered yet.".to_owned();
+    }
+    if world.model.is_session_guarantee() {
+        return "No read breaks this guarantee.".to_owned();
+    }
+
+    match (outcome.moved(world.operations()), outcome.client) {
+        (_, Some(client)) => {
+            format!("Each client has its own order. This is {}’s.", CLIENTS[client])
+        }
+        (Some(moved), None) => format!(
+            "Real time is ignored, so {}’s {}\ncan take effect outside its bar.",
+            CLIENTS[moved.client],
+            if moved.is_write { "write" } else { "read" },
+        ),
+        (None, None) => match outcome.reordered_reads(world.operations()) {
+            Some([first, second]) => format!(
+                "The reads overlap in time, so one copy\ncan give {} {} first, and then {} {}.",
+                CLIENTS[first.client], first.value, CLIENTS[second.client], second.value,
+            ),
+            None => "A single copy could give all these results.".to_owned(),
+        },
+    }
+}
+
+/// Says why a read can't have its result.
+fn violation(world: &Checker, outcome: &Outcome, index: usize) -> String {
+    let operations = world.operations();
+    if let Some(anomaly) = Anomaly::find(world.model, operations, outcome.allowed.with(index)) {
+        return as_sentence(&anomaly.describe());
+    }
+
+    let read = &operations[index];
+    let reader = CLIENTS[read.client];
+    let result = read.equation();
+    let source = operations.iter().find(|write| write.is_read_by(read));
+    let is_timed = world.model == Model::Linearizable;
+
+    match (source, outcome.newer_than(read, operations)) {
+        (None, _) if read.value != 0 => format!("Nobody wrote {result}."),
+        (Some(write), _) if is_timed && read.end < write.start => {
+            format!("{reader} read {result} before {} wrote it.", CLIENTS[write.client])
+        }
+        (_, Some(newer)) if is_timed => format!(
+            "{} had already {} {},\nyet {reader} then got the old {}.",
+            CLIENTS[newer.client],
+            if newer.is_write { "written" } else { "read" },
+            newer.equation(),
+            read.value,
+        ),
+        _ => format!("No order that explains the earlier results\nlets {reader} read {result}."),
+    }
+}
 
 /// Describes the model's verdict on `subset`. For per-client models, includes the order of client
 /// `client`.

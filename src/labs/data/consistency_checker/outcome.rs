@@ -1,11 +1,11 @@
 //! Reads the checker's findings at one moment: an order for as many results as possible, and the
 //! reads that are left over.
 
-use crate::consistency_checker::{Checker, OpSet, Operation};
+use super::{Checker, OpSet, Operation};
 
 /// How a single copy of the data could have produced the history so far. Operations are indices.
 #[derive(Clone, Debug)]
-pub(super) struct Explanation {
+pub(super) struct Outcome {
     /// The operations that the model allows together.
     pub allowed: OpSet,
     /// The reads that contradict the results before them, in the order that they returned.
@@ -16,7 +16,7 @@ pub(super) struct Explanation {
     pub client: Option<usize>,
 }
 
-impl Explanation {
+impl Outcome {
     pub(super) fn of(world: &Checker) -> Self {
         let model = world.model;
         let operations = world.operations();
@@ -47,6 +47,17 @@ impl Explanation {
             model.find_order(operations, allowed, client).unwrap_or_default()
         };
         Self { allowed, impossible, order, client: model.is_per_client().then_some(client) }
+    }
+
+    /// Returns an operation that is ordered before one that had already returned when it started.
+    pub(super) fn moved<'a>(&self, operations: &'a [Operation]) -> Option<&'a Operation> {
+        let mut rest = self.order.iter().map(|index| &operations[*index]);
+        while let Some(operation) = rest.next() {
+            if rest.clone().any(|later| later.end < operation.start) {
+                return Some(operation);
+            }
+        }
+        None
     }
 
     /// Returns two overlapping reads with different values, in the order that they take effect, if
