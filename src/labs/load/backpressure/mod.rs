@@ -4,6 +4,7 @@
 mod declaration;
 mod params;
 mod scene;
+mod state;
 #[cfg(test)]
 mod tests;
 mod theory;

@@ -5,6 +5,7 @@ mod loads;
 mod params;
 mod scene;
 mod setup;
+mod state;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -3,6 +3,7 @@
 mod declaration;
 mod params;
 mod scene;
+mod state;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

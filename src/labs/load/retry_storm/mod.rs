@@ -4,6 +4,7 @@ mod declaration;
 mod params;
 mod scene;
 mod setup;
+mod state;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

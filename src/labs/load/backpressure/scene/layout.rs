@@ -4,7 +4,7 @@ use hb_diagram::scene::{Canvas, Point, Rect, Route};
 use hb_service_views::scene::Station;
 use hb_sim::cast;
 
-use super::state::State;
+use crate::backpressure::state::State;
 
 /// A queue that gets longer than this is drawn as a crowd of small dots.
 const MAX_SINGLE_FILE: u64 = 40;

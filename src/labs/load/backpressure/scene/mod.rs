@@ -1,7 +1,6 @@
 //! The lab's scene: a producer's requests wait in a queue for a server, which responds to each.
 
 mod layout;
-mod state;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -15,9 +14,9 @@ use hb_service_views::scene::{Instance, Stage, Stream};
 use hb_sim::{History, Micros, capitalize, cast};
 
 use self::layout::Layout;
-use self::state::State;
 use self::wording::Subject;
 use super::Backpressure;
+use super::state::State;
 use super::world::{LATENCY_TARGET, served_in_time};
 
 /// The color of the producer's credits.

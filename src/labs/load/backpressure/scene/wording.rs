@@ -3,8 +3,8 @@
 use hb_service_views::format;
 use hb_sim::Micros;
 
-use super::state::State;
 use crate::backpressure::params::QueueOrder;
+use crate::backpressure::state::State;
 
 /// What a callout points at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,8 +6,8 @@ use hb_service_views::scene::Stream;
 use hb_sim::capitalize;
 
 use super::layout::Layout;
-use super::state::{Service, State};
 use super::{PROTECTION, wording};
+use crate::circuit_breaker::state::{Service, State};
 use crate::circuit_breaker::world::PAGES_PER_SECOND;
 
 /// The distance from a call up to the middle of its label.

@@ -3,7 +3,6 @@
 mod call;
 mod layout;
 mod page;
-mod state;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -17,8 +16,8 @@ use hb_service_views::scene::crowd;
 use hb_sim::{History, Micros, capitalize, cast};
 
 use self::layout::Layout;
-use self::state::{Pages, Service, State};
 use super::params::FailureMode;
+use super::state::{Pages, Service, State};
 use super::world::{self, Store};
 
 /// The color of a bulkhead, of an open breaker, and of the fallback that they cause.

@@ -4,8 +4,8 @@ use hb_diagram::scene::{Canvas, Cell, Group, Mark, Rect, Scene, Sign, Symbol, To
 use hb_service_views::format;
 
 use super::layout::Layout;
-use super::state::{Pages, State};
 use super::{PROTECTION, caption};
+use crate::circuit_breaker::state::{Pages, State};
 
 /// Adds the window, its contents, and its caption.
 pub(super) fn draw(scene: &mut Scene, state: &State<'_>, layout: &Layout) {

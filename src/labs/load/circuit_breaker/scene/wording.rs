@@ -4,8 +4,8 @@ use hb_service_sim::{BreakerState, Call, Failure};
 use hb_service_views::format;
 use hb_sim::capitalize;
 
-use super::state::{Pages, State};
 use crate::circuit_breaker::params::FailureMode;
+use crate::circuit_breaker::state::{Pages, State};
 
 /// Lists a call's timeout and bulkhead, if it has either.
 pub(super) fn limits(call: &Call) -> Option<String> {

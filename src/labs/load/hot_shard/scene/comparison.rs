@@ -2,8 +2,8 @@
 
 use hb_diagram::scene::{Actor, Align, Canvas, Icon, Label, Mark, Pill, Rect, Route, Scene, Tone};
 
-use super::state::State;
 use super::{OTHER, database, target, wording};
+use crate::hot_shard::state::State;
 
 /// Adds each strategy in a band of its own.
 pub(super) fn draw(scene: &mut Scene, states: &[State<'_>], canvas: Canvas) {

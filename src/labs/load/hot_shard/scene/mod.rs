@@ -2,7 +2,6 @@
 
 mod comparison;
 mod rows;
-mod state;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -12,8 +11,8 @@ use hb_diagram::scene::{Actor, Canvas, Icon, Rect, Scene, Stat, Target, Tone};
 use hb_service_views::{ServiceWorld, format};
 use hb_sim::{History, Micros, cast};
 
-use self::state::{Shard, State};
 use super::HotShard;
+use super::state::{Shard, State};
 
 /// The color of the hottest key's requests.
 const HOT: Tone = Tone::Purple;

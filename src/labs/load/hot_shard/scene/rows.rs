@@ -8,8 +8,8 @@ use hb_diagram::scene::{
 use hb_service_views::format;
 use hb_service_views::scene::Stream;
 
-use super::state::{Shard, State, busiest};
 use super::{HOT, OTHER, database, shard_tone, target, wording};
+use crate::hot_shard::state::{Shard, State, busiest};
 
 /// A bar ends at this multiple of the capacity, however high the load is.
 const MAX_LOAD: f64 = 1.5;

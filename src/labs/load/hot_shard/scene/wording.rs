@@ -3,9 +3,9 @@
 use hb_diagram::scene::Fault;
 use hb_service_views::format;
 
-use super::state::{Shard, State};
 use crate::hot_shard::HotShard;
 use crate::hot_shard::params::{Pattern, Strategy};
+use crate::hot_shard::state::{Shard, State};
 
 /// Above this mean load, an overload is blamed on the number of shards instead of on skew.
 const NEARLY_FULL: f64 = 0.9;

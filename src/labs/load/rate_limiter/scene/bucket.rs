@@ -3,9 +3,9 @@
 use hb_diagram::scene::{Dot, Label, Link, Mark, Point, Rect, Route, Scene, Tone};
 use hb_service_views::scene::Stage;
 
-use super::state::{Allowance, State};
 use super::{LIMITER, REQUEST, TOKEN, count_tone, wording};
 use crate::rate_limiter::params::Algorithm;
+use crate::rate_limiter::state::{Allowance, State};
 
 /// Places for a number of round things, in rows from the bottom up.
 struct Slots {

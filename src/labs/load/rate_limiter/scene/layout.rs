@@ -2,8 +2,8 @@
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 
-use super::state::State;
 use crate::rate_limiter::params::Counting;
+use crate::rate_limiter::state::State;
 
 /// Returns the size of the client and the API, and the greatest size of a gateway.
 fn icon_size(canvas: Canvas) -> f64 {

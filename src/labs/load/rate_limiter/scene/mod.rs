@@ -3,7 +3,6 @@
 
 mod bucket;
 mod layout;
-mod state;
 #[cfg(test)]
 mod tests;
 mod timeline;
@@ -18,9 +17,9 @@ use hb_service_views::scene::Stage;
 use hb_sim::{History, Micros};
 
 use self::layout::Layout;
-use self::state::{Allowance, State, TRIP, Verdict};
 use super::RateLimiter;
 use super::params::Algorithm;
+use super::state::{Allowance, State, TRIP, Verdict};
 
 /// The color of the client, and of a request that awaits a decision.
 const REQUEST: Tone = Tone::Blue;

@@ -7,9 +7,9 @@ use hb_diagram::scene::{Align, Group, Label, Mark, Point, Rect, Scene, Tone};
 use hb_service_views::scene::{crosses, crowd};
 use hb_sim::Micros;
 
-use super::state::{self, State, window_start};
 use super::{LIMITER, wording};
 use crate::rate_limiter::params::Algorithm;
+use crate::rate_limiter::state::{self, State, window_start};
 use crate::rate_limiter::world::WINDOW;
 
 /// The height of the strip that holds a window's label.

@@ -3,8 +3,8 @@
 use hb_diagram::scene::Tone;
 use hb_sim::Micros;
 
-use super::state::{Allowance, State, Verdict, window_start};
 use crate::rate_limiter::params::{Algorithm, Counting};
+use crate::rate_limiter::state::{Allowance, State, Verdict, window_start};
 use crate::rate_limiter::world::WINDOW;
 
 /// Formats a duration in tenths of a second, rounded up so that a wait never reads as zero.

@@ -4,9 +4,9 @@ use hb_diagram::scene::{Align, Label, Mark, Point, Rect, Scene, Tone, Trend};
 use hb_service_sim::{Scope, Stats};
 use hb_sim::Micros;
 
-use super::state::State;
 use super::{NEW, RETRY};
 use crate::retry_storm::params::{self, FailureMode};
+use crate::retry_storm::state::State;
 
 /// The least height of the chart, as a multiple of the capacity. It has room for the default storm,
 /// so that the scale doesn't hint at whether one is coming.

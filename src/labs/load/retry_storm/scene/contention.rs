@@ -6,9 +6,9 @@ use hb_service_views::format;
 use hb_sim::cast;
 
 use super::layout::Layout;
-use super::state::State;
 use super::{RETRY, service};
 use crate::retry_storm::params;
+use crate::retry_storm::state::State;
 
 /// Adds the clients, the service that they call, and the row.
 pub(super) fn draw(scene: &mut Scene, state: &State<'_>, layout: &Layout) {

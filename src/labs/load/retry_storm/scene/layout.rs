@@ -5,8 +5,8 @@ use hb_diagram::scene::{Canvas, Point, Rect, Route};
 use hb_service_views::scene::Station;
 use hb_sim::Micros;
 
-use super::state::State;
 use crate::retry_storm::params;
+use crate::retry_storm::state::State;
 
 /// The places of the parts.
 pub(super) struct Layout {

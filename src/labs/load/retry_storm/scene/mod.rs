@@ -3,7 +3,6 @@
 mod chart;
 mod contention;
 mod layout;
-mod state;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -18,9 +17,9 @@ use hb_service_views::scene::{Instance, Stream, crowd};
 use hb_sim::{History, Micros, capitalize, cast};
 
 use self::layout::Layout;
-use self::state::State;
 use super::params;
 use super::setup::INVENTORY;
+use super::state::State;
 use super::world::World;
 
 /// The color of a first attempt.

@@ -5,8 +5,8 @@ use hb_service_sim::Counter;
 use hb_service_views::format;
 use hb_sim::Micros;
 
-use super::state::State;
 use crate::retry_storm::params::{self, Jitter};
+use crate::retry_storm::state::State;
 
 /// From this many requests per second, the last digit would only flicker, so it is rounded off.
 const HIGH_RATE: f64 = 25.0;

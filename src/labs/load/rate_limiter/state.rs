@@ -6,9 +6,9 @@ use hb_service_views::scene::Snapshot;
 use hb_service_views::{Recording, ServiceWorld};
 use hb_sim::{Micros, cast};
 
-use crate::rate_limiter::RateLimiter;
-use crate::rate_limiter::params::{self, Algorithm, Counting};
-use crate::rate_limiter::world::{Peak, WINDOW, selected};
+use super::RateLimiter;
+use super::params::{self, Algorithm, Counting};
+use super::world::{Peak, WINDOW, selected};
 
 /// How long a request takes to cross a wire, so that the eye can follow it.
 pub(super) const TRIP: Micros = Micros::from_millis(125);

@@ -5,9 +5,9 @@ use hb_service_views::Recording;
 use hb_service_views::scene::{Instance, Snapshot};
 use hb_sim::Micros;
 
-use crate::hot_shard::params::Strategy;
-use crate::hot_shard::setup::{CACHE, SHARD};
-use crate::hot_shard::{HotShard, Loads};
+use super::params::Strategy;
+use super::setup::{CACHE, SHARD};
+use super::{HotShard, Loads};
 
 /// The share of its capacity that a hot shard exceeds.
 const MIN_HOT_LOAD: f64 = 0.5;

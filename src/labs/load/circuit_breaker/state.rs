@@ -5,10 +5,8 @@ use hb_service_views::Recording;
 use hb_service_views::scene::Snapshot;
 use hb_sim::Micros;
 
-use crate::circuit_breaker::params::FailureMode;
-use crate::circuit_breaker::world::{
-    self, DELIVERY, PRODUCT, Store, TIERS, Tier, breaker_state, failure_mode,
-};
+use super::params::FailureMode;
+use super::world::{self, DELIVERY, PRODUCT, Store, TIERS, Tier, breaker_state, failure_mode};
 
 /// Combines the statistics of the last few reporting intervals, whose length depends on the run's.
 fn recent(recording: &Recording, scope: Scope, at: Micros) -> Stats {

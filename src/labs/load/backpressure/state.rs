@@ -4,8 +4,8 @@ use hb_service_sim::{FaultKind, Node, Scope, Stats};
 use hb_service_views::scene::{Instance, Snapshot};
 use hb_sim::{Micros, cast};
 
-use crate::backpressure::world::{INTERVALS, SERVER};
-use crate::backpressure::{Backpressure, Params};
+use super::world::{INTERVALS, SERVER};
+use super::{Backpressure, Params};
 
 /// How many wire crossings fit in a run, end to end. Few enough that the eye can follow each.
 const TRIPS_PER_RUN: u64 = 16;

@@ -4,9 +4,9 @@ use hb_service_sim::{Counter, Failure, Node, Scope, Stats};
 use hb_service_views::scene::{Instance, Snapshot};
 use hb_sim::{Config, Micros, cast};
 
-use crate::retry_storm::params::{self, Mode};
-use crate::retry_storm::setup::{CLIENTS, FAULT_START, INSTANCES, INVENTORY, PROXIES};
-use crate::retry_storm::world::World;
+use super::params::{self, Mode};
+use super::setup::{CLIENTS, FAULT_START, INSTANCES, INVENTORY, PROXIES};
+use super::world::World;
 
 /// The period that rates are measured over.
 const WINDOW: Micros = Micros::from_millis(500);
