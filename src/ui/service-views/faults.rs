@@ -81,6 +81,10 @@ pub(crate) fn update_faults(active: &mut Vec<FaultKind>, change: Change) {
             // A fault replaces any that has the same recovery, and a recovery ends them.
             let recovery = kind.recovery().unwrap_or(kind);
             active.retain(|earlier| earlier.recovery() != Some(recovery));
+            if kind == FaultKind::Crash {
+                // A restarted instance is neither paused nor stalled.
+                active.retain(|earlier| earlier.recovery() != Some(FaultKind::Resume));
+            }
             if kind.recovery().is_some() {
                 active.push(kind);
             }
