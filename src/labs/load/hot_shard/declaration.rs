@@ -7,6 +7,7 @@ use hb_sim::{ActionKind, Basis, Lab, Reference, Scenario, Symptom, TargetKind, c
 
 /// The declaration of the hot shard lab.
 pub static LAB: Lab = Lab {
+    version: 2,
     question: "Average shard utilization is 20%. Why are requests throttled, and why don’t more \
         shards help?",
     parameters: params::PARAMETERS,
@@ -47,7 +48,7 @@ const SCENARIOS: &[Scenario] = &[
              of its shard’s load never shrinks.",
         ),
     Scenario::new("tenant", "One busy tenant").run("hot=0%;pattern=tenant;strategy=range").prompt(
-        "No single key is hot, but one tenant’s keys all fall in shard 1. Try moving that \
+        "No single key is hot, but one tenant’s keys all fall in Shard A. Try moving that \
          shard, then undo and split it.",
     ),
     Scenario::new("timestamps", "Sequential keys")
@@ -87,7 +88,7 @@ const SYMPTOMS: &[Symptom] = &[
 choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
-        /// Includes throttled requests. All metrics cover the time since the last split or move.
+        /// Includes throttled requests. All metrics cover the time since the reader’s last action.
         Hottest = ("hottest", "Hottest shard requests/s"),
         /// Relative to its capacity. Above 100, its queue grows until it throttles requests.
         Utilization = ("utilization", "Hottest shard load (%)"),

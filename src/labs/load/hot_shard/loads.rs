@@ -2,11 +2,11 @@
 
 use std::ops::Range;
 
-use hb_service_sim::{Change, Counter, Scope};
+use hb_service_sim::{Counter, Scope};
 use hb_sim::Micros;
 
 use super::setup::SHARD;
-use hb_service_views::Recording;
+use hb_service_views::{Period, Recording};
 
 /// The requests per second that reach one shard.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -17,7 +17,7 @@ pub struct Load {
     pub hot: f64,
 }
 
-/// The load on every shard since keys last moved.
+/// The load on every shard since keys last moved, or a fault last started or ended.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Loads {
     /// The load on each shard, by index.
@@ -30,7 +30,7 @@ impl Loads {
     /// Measures the load up to `at`.
     pub fn new(recording: &Recording, at: Micros) -> Self {
         let report = &recording.report;
-        let window = window(recording, at);
+        let window = Period::since_last_change(recording, at).times();
         let scopes = report.topology.component(SHARD).into_iter().flat_map(|id| {
             let instances = report.topology.components[id.0].instances;
             (0..instances).map(move |index| Scope::Instance(id, index))
@@ -51,11 +51,6 @@ impl Loads {
         rates.rev().max_by(|(_, left), (_, right)| left.total_cmp(right))
     }
 
-    /// Returns whether a shard was split or moved before the period that was measured.
-    pub fn is_resharded(&self) -> bool {
-        self.window.start > Micros::ZERO
-    }
-
     /// Returns the requests per second across all shards.
     pub fn total(&self) -> f64 {
         self.shards.iter().map(|load| load.total).sum()
@@ -65,19 +60,4 @@ impl Loads {
     pub fn mean(&self) -> f64 {
         self.total() / self.shards.len().max(1) as f64
     }
-}
-
-/// Returns the period from the last split or move up to `at`.
-pub(super) fn window(recording: &Recording, at: Micros) -> Range<Micros> {
-    let report = &recording.report;
-
-    // A migration counts once there is a whole interval to measure after it.
-    let completed = &report.intervals[..recording.completed(at)];
-    let latest = completed.last().map_or(Micros::ZERO, |interval| interval.start);
-    let migration = report
-        .events
-        .iter()
-        .rfind(|event| event.at <= latest && matches!(event.change, Change::Migrated(_)));
-
-    migration.map_or(Micros::ZERO, |event| event.at)..at
 }

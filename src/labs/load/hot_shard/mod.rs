@@ -1,9 +1,14 @@
 //! Hot shards: skewed traffic overloads one shard of a database while the others are nearly idle.
 
 mod declaration;
+mod explanation;
+mod invariants;
 mod loads;
+mod outcome;
 mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 mod setup;
 mod state;
 #[cfg(test)]

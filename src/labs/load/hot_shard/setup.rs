@@ -20,6 +20,8 @@ use hb_service_views::Setup;
 const USERS: &str = "users";
 pub(super) const CACHE: &str = "cache";
 pub(super) const SHARD: &str = "shard";
+/// The endpoint that reads every subkey of the hottest key.
+pub(super) const HOT_READ: &str = "hot read";
 
 /// The length of a run.
 const DURATION: Micros = Micros::from_millis(500);
@@ -138,7 +140,7 @@ impl HotShard {
 
         let every_subkey = Call { fan_out: Some(self.salt), ..Call::to(SHARD) };
         add("hot write", Step::Increment(Call::to(SHARD)), requests.hot_writes);
-        add("hot read", Step::Read(every_subkey), requests.hot_reads);
+        add(HOT_READ, Step::Read(every_subkey), requests.hot_reads);
         add("cached read", Step::Read(Call::to(CACHE)), requests.cached_reads);
         add("write", Step::Increment(Call::to(SHARD)), requests.writes);
         add("read", Step::Read(Call::to(SHARD)), requests.reads);

@@ -1,12 +1,12 @@
 //! What is true of the shards at one time.
 
-use hb_service_sim::{Node, Scope, Stats};
-use hb_service_views::Recording;
+use hb_service_sim::{Change, Failure, FaultKind, Node, Scope, Stats};
 use hb_service_views::scene::{Instance, Snapshot};
+use hb_service_views::{Period, Recording, format};
 use hb_sim::Micros;
 
 use super::params::Strategy;
-use super::setup::{CACHE, SHARD};
+use super::setup::{CACHE, HOT_READ, SHARD};
 use super::{HotShard, Loads};
 
 /// The share of its capacity that a hot shard exceeds.
@@ -20,12 +20,32 @@ pub(super) struct Shard {
     pub load: f64,
     /// The part of its load that is for the hottest key.
     pub hot_load: f64,
+    /// Whether its full queue has rejected any requests.
+    pub is_throttling: bool,
 }
 
 impl Shard {
     /// Returns its number, counting from 1.
     pub fn number(&self) -> usize {
         self.instance.node.instance + 1
+    }
+
+    pub fn name(&self) -> String {
+        format::instance(SHARD, Some(self.instance.node.instance))
+    }
+
+    pub fn has_crashed(&self) -> bool {
+        self.instance.faults.contains(&FaultKind::Crash)
+    }
+
+    /// Returns the share of its usual capacity that its faults leave it.
+    pub fn speed(&self) -> f64 {
+        let share = |fault: &FaultKind| match fault {
+            FaultKind::Crash => 0.0,
+            FaultKind::Slow(factor) => 1.0 / factor,
+            _ => 1.0,
+        };
+        self.instance.faults.iter().map(share).product()
     }
 
     /// Returns whether its load is over 100% once rounded, as it's shown.
@@ -42,11 +62,13 @@ impl Shard {
     }
 }
 
-/// The database under one sharding strategy. Everything is measured since keys last moved.
+/// The database under one sharding strategy. Everything is measured over [`Self::period`].
 pub(super) struct State<'a> {
     pub params: &'a HotShard,
     pub strategy: Strategy,
     pub snapshot: Snapshot<'a>,
+    /// The time since keys last moved, or a fault last started or ended.
+    pub period: Period<'a>,
     pub shards: Vec<Shard>,
     /// The mean load of a shard.
     pub mean: f64,
@@ -68,15 +90,18 @@ impl<'a> State<'a> {
     ) -> Self {
         let snapshot = Snapshot::new(recording, at, Micros::ZERO);
         let loads = Loads::new(recording, at);
+        let period = Period::since_last_change(recording, at);
         let capacity = f64::from(params.capacity);
         let measure = |scope| recording.report.summary(scope, loads.window.clone());
 
         let component = recording.report.topology.component(SHARD);
         let shards = loads.shards.iter().enumerate().filter_map(|(instance, load)| {
+            let mut intervals = period.series(Scope::Instance(component?, instance));
             Some(Shard {
                 instance: snapshot.instance(Node { component: component?, instance }),
                 load: load.total / capacity,
                 hot_load: load.hot / capacity,
+                is_throttling: intervals.any(|stats| stats.failed_with(Failure::QueueFull) > 0),
             })
         });
 
@@ -87,9 +112,22 @@ impl<'a> State<'a> {
             mean: loads.mean() / capacity,
             requests: measure(Scope::Overall),
             cached_rate: recording.component(CACHE).map_or(0.0, |cache| measure(cache).offered()),
-            is_resharded: loads.is_resharded(),
+            is_resharded: recording
+                .events_until(at)
+                .iter()
+                .any(|event| matches!(event.change, Change::Migrated(_))),
+            period,
             snapshot,
         }
+    }
+
+    /// Returns the load that reads of the hottest key put on each of its subkeys.
+    pub fn hot_read_load(&self) -> f64 {
+        let sources = &self.snapshot.recording.setup.workload.traffic;
+        let source = sources.iter().position(|traffic| traffic.mix.contains_key(HOT_READ));
+        let reads =
+            source.map_or(0, |index| self.period.sum(Scope::Traffic(index), |stats| stats.started));
+        self.requests.rate(reads) / f64::from(self.params.capacity)
     }
 
     /// Returns the busiest shard, once any has had a request.
@@ -107,7 +145,7 @@ impl<'a> State<'a> {
         // Ranking by the exact load would reshuffle the rows whenever the loads are about even.
         let is_hot = |shard: &Shard| shard.load > MIN_HOT_LOAD.max(HOT_MEAN_RATIO * self.mean);
         shown.sort_by_key(|shard| {
-            (!shard.is_overloaded(), shard.instance.faults.is_empty(), !is_hot(shard))
+            (shard.instance.faults.is_empty(), !shard.is_overloaded(), !is_hot(shard))
         });
         let rest = shown.split_off(rows.saturating_sub(1));
         shown.sort_by_key(|shard| shard.number());

@@ -49,3 +49,8 @@ fn a_subkey_gets_a_share_of_the_writes_and_all_of_the_reads() {
 fn the_heaviest_run_completes() {
     assert_eq!(metric("hot=100%;rate=20000;salt=20;capacity=5000", Metric::Total), 400_000);
 }
+
+#[test]
+fn a_hot_key_gets_requests_throttled() {
+    assert_eq!(violations("rate=2000;hot=100%;capacity=1000"), ["all-served"]);
+}

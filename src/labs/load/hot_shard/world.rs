@@ -1,14 +1,16 @@
 //! Connects the lab to the service simulator.
 
 use hb_service_sim::{Failure, Fault, FaultKind, Scope};
-use hb_sim::{Action, Config, Lab, Micros, Property, Violation, violated};
+use hb_sim::{Action, Config, Explanation, History, Lab, Micros, Property};
 
 use super::declaration::{LAB, MOVE, Metric, SPLIT};
-use super::loads::{Loads, window};
+use super::invariants;
+use super::loads::Loads;
+use super::outcome::Outcome;
 use super::params::{self, Pattern, Strategy};
 use super::setup::SHARD;
 use hb_service_views::actions::Targets;
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format, to_millis};
+use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, to_millis};
 
 /// The settings of a run of the hot shard lab.
 #[derive(Clone, Copy, Debug)]
@@ -42,7 +44,7 @@ impl HotShard {
     }
 
     /// Returns the strategy of the first recording, which the outcome and the metrics describe.
-    fn measured_strategy(&self) -> Strategy {
+    pub(super) fn measured_strategy(&self) -> Strategy {
         self.strategies()[0]
     }
 
@@ -59,11 +61,6 @@ impl HotShard {
             _ => self.shards,
         }
     }
-
-    /// Formats a request rate as a percentage of a shard's capacity.
-    pub(super) fn utilization(&self, rate: f64) -> String {
-        format!("{}%", format::number(100.0 * rate / f64::from(self.capacity)))
-    }
 }
 
 /// Returns whether requests were throttled in each interval.
@@ -71,25 +68,10 @@ fn throttling(recording: &Recording) -> impl Iterator<Item = bool> {
     recording.report.series(Scope::Overall).map(|stats| stats.failed_with(Failure::QueueFull) > 0)
 }
 
-fn all_served(world: &ServiceWorld<HotShard>) -> Result<(), Violation> {
-    let recording = world.recording();
-    let users = recording.report.summary(Scope::Overall, window(recording, world.now()));
-
-    if users.failed_with(Failure::QueueFull) == 0 {
-        return Ok(());
-    }
-    violated("a shard is over capacity and throttling requests".to_owned())
-}
-
 impl ServiceLab for HotShard {
     type Metric = Metric;
 
-    const INVARIANTS: &'static [Property<ServiceWorld<Self>>] =
-        &[Property::new("all-served", "No request is throttled")
-            .description("No shard’s queue overflows. Each holds 20 ms of work.")
-            .check(all_served)];
-
-    const EXPLAINED: &'static [&'static str] = &["all-served"];
+    const INVARIANTS: &'static [Property<ServiceWorld<Self>>] = invariants::ALL;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -138,46 +120,17 @@ impl ServiceLab for HotShard {
         recordings.iter().zip(self.strategies()).filter_map(first_overflow).collect()
     }
 
-    fn outcome(world: &ServiceWorld<Self>) -> String {
-        let params = &world.params;
-        let loads = Loads::new(world.recording(), world.now());
-        let users = world.recording().report.summary(Scope::Overall, loads.window.clone());
-        let Some((error_rate, (index, rate))) = users.error_rate().zip(loads.hottest()) else {
-            return "No requests have finished yet.".to_owned();
-        };
-
-        let failures = if users.failed() == 0 {
-            "no".to_owned()
-        } else {
-            format!("{} of", format::percent(error_rate))
-        };
-        let is_resharded = loads.is_resharded();
-        let context = if is_resharded {
-            "After resharding".to_owned()
-        } else {
-            format!("With {} sharding", params.measured_strategy().id())
-        };
-
-        // After resharding, the tail is the old backlog, so it's left out.
-        let latency = match users.latency.quantile(0.99) {
-            Some(p99) if !is_resharded => format!(", and p99 is {}", format::duration(p99)),
-            _ => String::new(),
-        };
-
-        format!(
-            "{context}, {failures} requests fail{latency}. Shard {} is at {} of capacity \
-             (mean {}).",
-            index + 1,
-            params.utilization(rate),
-            params.utilization(loads.mean())
-        )
+    fn explain(history: &History<ServiceWorld<Self>>, at: Micros) -> Explanation {
+        Outcome::at(history, at).explain()
     }
 
     fn metric(world: &ServiceWorld<Self>, metric: Metric) -> Option<f64> {
         let params = &world.params;
         let loads = Loads::new(world.recording(), Micros::END);
         let users = world.recording().report.summary(Scope::Overall, loads.window.clone());
-        let (_, hottest) = loads.hottest()?;
+
+        // A change at the very end leaves nothing to measure, which must not pass as no load.
+        let (_, hottest) = loads.hottest().filter(|_| !loads.window.is_empty())?;
 
         Some(match metric {
             Metric::Hottest => hottest,

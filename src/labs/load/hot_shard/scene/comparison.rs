@@ -3,6 +3,7 @@
 use hb_diagram::scene::{Actor, Align, Canvas, Icon, Label, Mark, Pill, Rect, Route, Scene, Tone};
 
 use super::{OTHER, database, target, wording};
+use crate::hot_shard::explanation::percent;
 use crate::hot_shard::state::State;
 
 /// Adds each strategy in a band of its own.
@@ -17,7 +18,15 @@ pub(super) fn draw(scene: &mut Scene, states: &[State<'_>], canvas: Canvas) {
 
         heading(scene, state, users);
         shards(scene, state, users, line);
-        scan(scene, state, line);
+
+        let faults = Vec::from_iter(state.shards.iter().filter_map(wording::fault));
+        if faults.is_empty() {
+            scan(scene, state, line);
+        } else {
+            let texts = [faults.join(", "), format!("{} faulty shards", faults.len())];
+            let labels = texts.map(|text| Label::new(text, line.below(10.0), Tone::Red));
+            scene.add_first_that_fits(format!("{}/faults", state.strategy.id()), labels);
+        }
     }
 }
 
@@ -29,9 +38,14 @@ fn heading(scene: &mut Scene, state: &State<'_>, users: Rect) {
     scene.add(format!("{key}/name"), name.size(15.0).align(Align::End));
 
     let Some(shard) = state.busiest() else { return };
-    let (mark, tone) =
-        if shard.is_overloaded() { ('✗', Tone::Red) } else { ('✓', Tone::Green) };
-    let text = format!("{mark} Busiest at {}", wording::percent(shard.load));
+    let load = percent(shard.load);
+    let (text, tone) = if shard.is_overloaded() {
+        (format!("✗ Busiest at {load}"), Tone::Red)
+    } else if state.requests.failed() > 0 {
+        ("✗ Requests fail".to_owned(), Tone::Red)
+    } else {
+        (format!("✓ Busiest at {load}"), Tone::Green)
+    };
     let pill = Pill::new(text, users.right_center().offset(8.0, -3.0), tone);
     scene.add(format!("{key}/result"), pill.filled().align(Align::Start));
 }

@@ -12,6 +12,7 @@ use hb_service_views::{ServiceWorld, format};
 use hb_sim::{History, Micros, cast};
 
 use super::HotShard;
+use super::explanation::percent;
 use super::state::{Shard, State};
 
 /// The color of the hottest key's requests.
@@ -22,11 +23,16 @@ const OTHER: Tone = Tone::Blue;
 /// Draws the load on the shards at `at`.
 pub fn draw(history: &History<ServiceWorld<HotShard>>, at: Micros, canvas: Canvas) -> Scene {
     let states: Vec<State<'_>> = states(history, at).collect();
-    let sentences: Vec<String> = states.iter().map(wording::description).collect();
+    let explanation = hb_service_views::explain(history, at);
+
+    let mut sentences = vec![explanation.headline];
+    sentences.extend(history.last().recording().describe_faults(at));
+    sentences.extend(explanation.callout.clone());
+    sentences.extend(states.iter().map(wording::description));
     let mut scene = Scene::new(canvas, sentences.join(" "));
 
     match &states[..] {
-        [state] => rows::draw(&mut scene, state, canvas),
+        [state] => rows::draw(&mut scene, state, explanation.callout.as_deref(), canvas),
         states => comparison::draw(&mut scene, states, canvas),
     }
     scene
@@ -44,7 +50,7 @@ pub fn stats(history: &History<ServiceWorld<HotShard>>, at: Micros) -> Vec<Stat>
 
     let busiest = state.busiest();
     let tone = if busiest.is_some_and(Shard::is_overloaded) { Tone::Red } else { Tone::Ink };
-    let load = |load: Option<f64>| load.map_or("–".to_owned(), wording::percent);
+    let load = |load: Option<f64>| load.map_or("–".to_owned(), percent);
     vec![
         Stat::new("Busiest shard", load(busiest.map(|shard| shard.load)), tone),
         Stat::new("Mean load", load(busiest.and(Some(state.mean))), Tone::Ink),
@@ -53,7 +59,7 @@ pub fn stats(history: &History<ServiceWorld<HotShard>>, at: Micros) -> Vec<Stat>
 }
 
 fn failures(label: String, state: &State<'_>) -> Stat {
-    let share = state.requests.error_rate().map_or("–".to_owned(), format::percent);
+    let share = state.requests.error_rate().map_or("–".to_owned(), format::error_rate);
     Stat::new(label, share, if state.requests.failed() > 0 { Tone::Red } else { Tone::Ink })
 }
 
@@ -85,6 +91,6 @@ fn database(shard: &Shard, bounds: Rect) -> Actor {
 }
 
 fn target(shard: &Shard, bounds: Rect) -> Target {
-    let action = format!("Select Shard {}", shard.number());
+    let action = format!("Select {}", shard.name());
     Target { node: cast(shard.number()), action, bounds }
 }

@@ -8,7 +8,8 @@ use hb_diagram::scene::{
 use hb_service_views::format;
 use hb_service_views::scene::Stream;
 
-use super::{HOT, OTHER, database, shard_tone, target, wording};
+use super::{HOT, OTHER, database, target, wording};
+use crate::hot_shard::explanation;
 use crate::hot_shard::state::{Shard, State, busiest};
 
 /// A bar ends at this multiple of the capacity, however high the load is.
@@ -28,7 +29,7 @@ enum RowKind {
 }
 
 /// Adds the users, the cache if there is one, and the shards.
-pub(super) fn draw(scene: &mut Scene, state: &State<'_>, canvas: Canvas) {
+pub(super) fn draw(scene: &mut Scene, state: &State<'_>, callout: Option<&str>, canvas: Canvas) {
     // Even on a phone, a few subkeys need a row each.
     let max_rows = if canvas == Canvas::Narrow && state.params.salt == 1 { 4 } else { 5 };
     let [shown, rest] = state.partition(max_rows);
@@ -44,7 +45,7 @@ pub(super) fn draw(scene: &mut Scene, state: &State<'_>, canvas: Canvas) {
     }
     painter.rest(shown.len(), &rest);
 
-    if let Some(text) = wording::explanation(state) {
+    if let Some(text) = callout {
         let center = Point::new(canvas.bounds().center().x, canvas.pick(268.0, 396.0));
         painter.scene.add("callout", Callout::new(text, center, canvas.bounds().width()));
     }
@@ -182,10 +183,7 @@ impl Painter<'_> {
         self.scene.add(&key, database(shard, bounds));
         self.scene.add(format!("{key}/target"), target(shard, bounds.expanded(4.0)));
 
-        let name = match shard.instance.condition() {
-            Some(condition) => format!("{}: {condition}", shard.number()),
-            None => format!("Shard {}", shard.number()),
-        };
+        let name = wording::fault(shard).unwrap_or_else(|| shard.name());
         self.load(&key, row, shard, name, RowKind::Single);
     }
 
@@ -195,12 +193,16 @@ impl Painter<'_> {
 
         // Smaller cylinders side by side stand for any number of them.
         let area = self.layout.icon(row).expanded(1.0);
-        for index in 0..4 {
+        for (index, member) in shards.iter().take(4).enumerate() {
             let bounds = area.row(index / 2, 2).column(index % 2, 2).expanded(-1.0);
-            let icon = Actor::new(Icon::Component(Kind::Database), bounds, shard_tone(shard));
-            self.scene.add(format!("rest/{index}"), icon);
+            self.scene.add(format!("rest/{index}"), database(member, bounds));
         }
-        self.load("rest", row, shard, format!("{} others", shards.len()), RowKind::Group);
+
+        let name = match shards.iter().filter(|member| member.speed() < 1.0).count() {
+            0 => format!("{} others", shards.len()),
+            faulty => format!("{faulty} of {} faulty", shards.len()),
+        };
+        self.load("rest", row, shard, name, RowKind::Group);
     }
 
     /// Adds a row's name, its requests, and its bar. A group shows its busiest `shard`.
@@ -220,9 +222,10 @@ impl Painter<'_> {
 
     /// Adds a row's load as a percentage, at the end of its `track`.
     fn percentage(&mut self, key: &str, track: Rect, shard: &Shard, kind: RowKind) {
-        let percent = wording::percent(shard.load);
+        let percent = explanation::percent(shard.load);
         let is_group = kind == RowKind::Group;
-        let is_all_well = !self.state.shards.iter().any(Shard::is_overloaded);
+        let is_all_well = !self.state.shards.iter().any(Shard::is_overloaded)
+            && self.state.requests.failed() == 0;
         let anchor = track.right_center().offset(6.0, 0.0);
         let above_bar = Point::new(anchor.x, track.top - HEADING_RISE);
 
@@ -238,7 +241,7 @@ impl Painter<'_> {
         };
 
         // A load of four digits leaves no room for its mark.
-        let bare = Label::new(wording::percent(shard.load), above_bar, Tone::Red);
+        let bare = Label::new(explanation::percent(shard.load), above_bar, Tone::Red);
         let labels = [label, bare].map(|label| label.align(Align::Start));
         self.scene.add_first_that_fits(format!("{key}/load"), labels);
     }
@@ -259,14 +262,22 @@ impl Painter<'_> {
 
     /// Adds a row's bar: the hottest key's load, the other keys' load, and the excess.
     fn bar(&mut self, key: &str, row: usize, shard: &Shard) {
-        let hot = shard.hot_load.min(1.0);
-        let served = if shard.is_overloaded() { 1.0 } else { shard.load };
+        let is_behind = shard.is_overloaded() || shard.speed() < 1.0;
+        let served = if is_behind { shard.load.min(shard.speed()) } else { shard.load };
+        let hot = shard.hot_load.min(served);
+        let excess_name = if shard.has_crashed() {
+            "failed"
+        } else if shard.is_throttling {
+            "rejected"
+        } else {
+            "queued"
+        };
         let hot_name = if self.state.params.salt > 1 { "subkey" } else { "hot key" };
 
         for (part, name, [from, to], tone) in [
             ("hot", hot_name, [0.0, hot], HOT),
             ("other", self.layout.canvas.pick("", "many keys"), [hot, served], OTHER),
-            ("excess", "rejected", [served, shard.load], Tone::Red),
+            ("excess", excess_name, [served, shard.load], Tone::Red),
         ] {
             let bounds = self.layout.bar(row, from, to);
             if bounds.width() < 1.0 {

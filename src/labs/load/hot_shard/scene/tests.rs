@@ -62,3 +62,21 @@ fn splitting_a_hot_range_brings_every_shard_within_capacity() {
     assert!(callout("scenario=tenant").ends_with("overload one shard."));
     assert_eq!(callout("scenario=tenant;do=250ms:split:n1"), "Every shard is within its capacity.");
 }
+
+#[test]
+fn a_crashed_subkey_fails_every_read_from_then_on() {
+    for (changes, failing) in [
+        ("writes=1pct;rate=6000;do=180001us:crash:n2", 99.0..100.0),
+        ("hot=60pct;do=220001us:crash:n2", 20.0..35.0),
+    ] {
+        let history = simulate(&format!("scenario=readers;{changes}"));
+        let scene = draw(&history, Micros::END, Canvas::Wide);
+        assert_eq!(scene.text_of("shard/2/excess").unwrap(), "failed");
+        assert_eq!(scene.text_of("shard/2/hot"), None);
+
+        let share = stats(&history, Micros::END).pop().unwrap().value;
+        assert!(failing.contains(&share.trim_end_matches('%').parse::<f64>().unwrap()), "{share}");
+        assert!(scene.description().starts_with(&format!("Since Shard B crashed, {share}")));
+        assert!(scene.description().contains("needs all 16 subkeys"));
+    }
+}

@@ -1,0 +1,112 @@
+//! The words for each outcome.
+
+use hb_service_sim::Change;
+use hb_service_views::format;
+use hb_sim::{Explanation, capitalize};
+
+use super::invariants::ALL_SERVED;
+use super::outcome::{Finding, Outcome};
+use super::params::Strategy;
+
+impl Outcome<'_> {
+    /// Gives the share of requests that fail, and then the crash or the load behind it.
+    pub fn explain(&self) -> Explanation {
+        let state = &self.state;
+        let Some(error_rate) = state.requests.error_rate() else {
+            return Explanation::new(format!("No requests have been measured {}.", state.period));
+        };
+
+        let failures = match state.requests.failed() {
+            0 => "no".to_owned(),
+            _ => format!("{} of", format::error_rate(error_rate)),
+        };
+        // After a change, the tail is the old backlog, so it's left out.
+        let p99 = state.requests.latency.quantile(0.99).filter(|_| state.period.change.is_none());
+        let latency =
+            p99.map(|p99| format!(", and p99 is {}", format::duration(p99))).unwrap_or_default();
+
+        Explanation {
+            headline: format!(
+                "{}, {failures} requests fail{latency}. {}",
+                self.context(),
+                self.detail()
+            ),
+            callout: self.finding.map(|finding| callout(finding).to_owned()),
+            violations: if self.is_violation { &[ALL_SERVED] } else { &[] },
+        }
+    }
+
+    /// Names the period or the strategy that the numbers are from.
+    fn context(&self) -> String {
+        let state = &self.state;
+        let strategy = format!("With {} sharding", state.strategy.id());
+
+        // “Since Shard B crashed” reads as a cause, so it's only for a fault that had an effect.
+        let period = match self.finding {
+            Some(Finding::LostSubkey | Finding::Crashed | Finding::Slow) => {
+                state.period.to_string()
+            }
+            _ => format!("in the last {}", format::duration(state.requests.duration)),
+        };
+
+        match state.period.change.map(|event| event.change) {
+            None => strategy,
+            Some(_) if state.params.strategy == Strategy::All => {
+                format!("{strategy}, {period}")
+            }
+            Some(Change::Migrated(_)) => "After resharding".to_owned(),
+            Some(_) => capitalize(&period),
+        }
+    }
+
+    fn detail(&self) -> String {
+        let state = &self.state;
+        let Some(busiest) = state.busiest() else { return "None reach a shard.".to_owned() };
+        let load = format!(
+            "{} is at {} of capacity (mean {})",
+            busiest.name(),
+            percent(busiest.load),
+            percent(state.mean)
+        );
+
+        match self.finding {
+            Some(Finding::LostSubkey) => format!(
+                "Each read of the hot key needs all {} subkeys, so a crashed shard fails them all.",
+                state.params.salt
+            ),
+            Some(Finding::Crashed) if busiest.is_throttling => {
+                format!("A crashed shard fails all of its requests, and {load}.")
+            }
+            Some(Finding::Crashed) => "A crashed shard fails all of its requests.".to_owned(),
+            Some(Finding::Slow) if busiest.is_overloaded() => {
+                format!("A slow shard can’t keep up, and {load}.")
+            }
+            Some(Finding::Slow) => "A slow shard gets more than it can now handle.".to_owned(),
+            _ => format!("{load}."),
+        }
+    }
+}
+
+const fn callout(finding: Finding) -> &'static str {
+    match finding {
+        Finding::LostSubkey => "Every hot read needs the crashed shard.",
+        Finding::Crashed => "Requests for a crashed shard’s keys fail.",
+        Finding::Slow => "A slow shard can’t reach its usual capacity.",
+        Finding::HotKey => "All requests for one key go to the same shard.",
+        Finding::FanOut => "Each read has to visit every subkey’s shard.",
+        Finding::HotSubkey => "A subkey’s shard still gets too many writes.",
+        Finding::TooFewShards => "There are too few shards for this much traffic.",
+        Finding::NewestKeys => "The newest keys fall in too few ranges.",
+        Finding::Tenant => "One tenant’s adjacent keys overload one shard.",
+        Finding::Uneven => "One shard gets more than its share of requests.",
+        Finding::FullQueue => "A full queue has throttled some requests.",
+        Finding::Salted => "The hot key is split over several shards.",
+        Finding::Cached => "The cache answers the hot key’s reads.",
+        Finding::WithinCapacity => "Every shard is within its capacity.",
+    }
+}
+
+/// Formats a share of a shard's capacity.
+pub(super) fn percent(load: f64) -> String {
+    format!("{}%", format::number(100.0 * load))
+}
