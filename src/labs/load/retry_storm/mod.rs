@@ -1,8 +1,13 @@
 //! Retry storms: a service stalls briefly, and retries keep it overloaded.
 
 mod declaration;
+mod explanation;
+mod invariants;
+mod outcome;
 mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 mod setup;
 mod state;
 #[cfg(test)]

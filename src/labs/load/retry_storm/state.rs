@@ -1,6 +1,6 @@
 //! What is true of the clients and the service at one time.
 
-use hb_service_sim::{Counter, Failure, Node, Scope, Stats};
+use hb_service_sim::{Change, Counter, Failure, FaultKind, Node, Scope, Stats};
 use hb_service_views::scene::{Instance, Snapshot};
 use hb_sim::{Config, Micros, cast};
 
@@ -53,7 +53,14 @@ impl<'a> State<'a> {
         let edge = recording.edge(caller, INVENTORY)?;
 
         let instance = |instance| snapshot.instance(Node { component, instance });
-        let fault = [FAULT_START, world.params.fault_end().min(at)];
+
+        // The reader can end the scheduled fault early, with a restart.
+        let scheduled_end = FAULT_START.plus(config.get(params::FAULT_DURATION));
+        let restart = recording.events_until(at).iter().find(|event| {
+            event.at > FAULT_START && event.change == Change::Fault(FaultKind::Restart)
+        });
+        let fault = [FAULT_START, restart.map_or(at, |event| event.at).min(scheduled_end)];
+
         Some(Self {
             config,
             is_burst,
@@ -81,7 +88,7 @@ impl<'a> State<'a> {
     }
 
     pub fn is_overloaded(&self) -> bool {
-        self.service.offered() > self.capacity()
+        !self.is_burst && self.service.offered() > self.capacity()
     }
 
     /// Returns whether no instance is running.
@@ -103,6 +110,10 @@ impl<'a> State<'a> {
         self.service.count(Counter::Wasted)
     }
 
+    pub fn conflicts(&self) -> u64 {
+        self.calls.failed_with(Failure::Conflict)
+    }
+
     pub fn timeouts(&self) -> u64 {
         self.calls.failed_with(Failure::Timeout)
     }
@@ -121,7 +132,7 @@ impl<'a> State<'a> {
 
     /// Returns the number of attempts in both instances' queues.
     pub fn queued(&self) -> u64 {
-        self.service.queued.last
+        self.instances.iter().map(|instance| instance.queued as u64).sum()
     }
 
     /// Counts the queued attempts that no client is waiting for. It leaves out at most one for each

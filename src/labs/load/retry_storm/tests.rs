@@ -1,8 +1,9 @@
 //! Checks the numbers and claims in the retries chapter.
 
 use hb_service_sim::Scope;
-use hb_sim::{Micros, World as _};
+use hb_sim::{InvariantStatus, Micros};
 
+use super::invariants::{NO_WASTED_WORK, RECOVERS};
 use super::world::backend;
 use super::{Metric, RetryStorm};
 use hb_service_views::ServiceWorld;
@@ -63,7 +64,7 @@ fn limiting_retries_or_queueing_delay_ends_the_storm() {
 fn outage_without_a_fault_does_not_mention_one() {
     let history = simulate("scenario=layers;rate=50;error-rate=100%;fault-duration=0ms;length=5s");
 
-    let outcome = history.last().outcome().unwrap();
+    let outcome = hb_service_views::explain(&history, Micros::END).headline;
     assert!(outcome.starts_with("The service is down:"), "{outcome}");
 
     let (_, violation) = history.verdicts()[0].violation.as_ref().unwrap();
@@ -120,4 +121,27 @@ fn contention_offers_only_the_controls_that_apply() {
     let ids: Vec<_> = active.map(|parameter| parameter.id).collect();
 
     assert_eq!(ids, ["mode", "length", "backoff", "jitter", "writers"]);
+}
+
+#[test]
+fn wasted_work_is_checked_only_where_clients_time_out() {
+    let status = |link| invariant_status(link, NO_WASTED_WORK);
+    assert_eq!(status("scenario=contention;attempts=1"), InvariantStatus::NotApplicable);
+    assert_eq!(status("rate=50;length=5s"), InvariantStatus::Violated);
+}
+
+#[test]
+fn recovery_is_not_tested_while_a_fault_lasts() {
+    for link in ["scenario=herd;capacity=500", "rate=50;do=3s:crash:n1,3s:crash:n2"] {
+        assert_eq!(invariant_status(link, RECOVERS), InvariantStatus::NotTested, "{link}");
+    }
+}
+
+#[test]
+fn a_slow_instance_delays_competing_updates() {
+    let slowest = |actions| {
+        let history = simulate(&format!("mode=contention;writers=2;do={actions}"));
+        history.last().recording().report.total(Scope::Overall).latency.max()
+    };
+    assert!(slowest("1ms:slow:n1,1ms:slow:n2") > slowest(""));
 }

@@ -1,18 +1,18 @@
 //! Measures whether the service recovers, and how much load the retries add.
 
-use hb_service_sim::{Counter, Scope, Stats};
-use hb_sim::{Config, Lab, Micros, Property, Violation, violated};
+use hb_service_sim::{Change, Fault, FaultKind, Scope, Stats};
+use hb_sim::{Action, Config, Explanation, History, Lab, Micros, Property};
 
+use super::invariants;
+use super::outcome::Outcome;
 use super::params::Mode;
-use super::setup::{self, FAULT_START, INSTANCES, INVENTORY};
+use super::setup::{self, INSTANCES, INVENTORY};
 use super::{LAB, Metric, params};
-use hb_service_views::format::{duration, number};
+use hb_service_views::actions::{RESTORE, SLOW, Targets};
 use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, to_millis};
 
-/// How long the service has to recover after the fault ends.
-const GRACE_PERIOD: Micros = Micros::from_secs(3);
-/// The service is degraded if its goodput is below this share of the offered load.
-const HEALTHY_SHARE: f64 = 0.9;
+/// The delay of a slow instance under contention, which makes an update five times as long.
+const SLOW_DELAY: Micros = Micros::from_millis(160);
 
 /// The settings of a run, from which its clients and services are built.
 #[derive(Clone, Debug)]
@@ -22,34 +22,10 @@ pub struct RetryStorm {
 
 pub(super) type World = ServiceWorld<RetryStorm>;
 
-impl RetryStorm {
-    /// Returns when the scheduled fault ends.
-    pub(super) fn fault_end(&self) -> Micros {
-        FAULT_START.plus(self.config.get(params::FAULT_DURATION))
-    }
-
-    /// Returns whether the run has a scheduled fault.
-    fn has_fault(&self) -> bool {
-        self.config.get(params::MODE) == Mode::Overload
-            && self.config.get(params::FAULT_DURATION) > Micros::ZERO
-    }
-}
-
 impl ServiceLab for RetryStorm {
     type Metric = Metric;
 
-    const INVARIANTS: &[Property<World>] = &[
-        Property::new("recovers", "Goodput recovers to 50%")
-            .description(
-                "From three seconds after the fault ends, goodput is at least half of the offered \
-                 load.",
-            )
-            .check(recovers),
-        Property::new("no-wasted-work", "No wasted work")
-            .description("The service never completes a request whose client has timed out.")
-            .check(wastes_no_work),
-    ];
-    const EXPLAINED: &[&str] = &["recovers"];
+    const INVARIANTS: &'static [Property<World>] = invariants::ALL;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -68,6 +44,18 @@ impl ServiceLab for RetryStorm {
 
     fn targets(&self) -> Vec<(&'static str, usize)> {
         vec![(INVENTORY, INSTANCES as usize)]
+    }
+
+    fn custom_fault(&self, action: &Action) -> Option<Fault> {
+        if self.config.get(params::MODE) != Mode::Contention {
+            return None;
+        }
+
+        // Here an instance only waits for the database, so it has no service time to multiply.
+        let delays = [(SLOW.id, SLOW_DELAY), (RESTORE.id, Micros::ZERO)];
+        let (_, delay) = delays.into_iter().find(|&(id, _)| id == action.kind)?;
+        let (name, index) = Targets(self.targets()).instance(action.on.node())?;
+        Some(Fault::new(action.at, FaultKind::Delay(delay), name).on_instance(index))
     }
 
     fn milestones(&self, recordings: &[Recording]) -> Vec<(Micros, String)> {
@@ -91,19 +79,9 @@ impl ServiceLab for RetryStorm {
         milestones
     }
 
-    fn outcome(world: &World) -> String {
-        let Some(latest) = past(world, Scope::Overall).last() else {
-            return "No requests have arrived yet.".to_owned();
-        };
-
-        let config = &world.params.config;
-        if config.get(params::MODE) == Mode::Contention {
-            contention_outcome(world)
-        } else if config.get(params::RATE) == 0 {
-            format!("At the peak, {} retries arrived within 100 ms.", number(peak_retries(world)))
-        } else {
-            overload_outcome(world, latest)
-        }
+    fn explain(history: &History<World>, at: Micros) -> Explanation {
+        let unavailable = || Explanation::new("These settings can’t be simulated.");
+        Outcome::at(history, at).map_or_else(unavailable, |outcome| outcome.explain())
     }
 
     fn metric(world: &World, metric: Metric) -> Option<f64> {
@@ -125,62 +103,6 @@ impl ServiceLab for RetryStorm {
     }
 }
 
-/// Says whether the service is down, degraded, or healthy, given the clients' `latest` interval.
-fn overload_outcome(world: &World, latest: &Stats) -> String {
-    let clients = last_second(world, Scope::Overall);
-    let service = last_second(world, backend(world.recording()));
-    let goodput = number(clients.goodput());
-    let offered = number(clients.offered());
-    let attempts = number(service.offered());
-
-    if is_down(latest) {
-        let since_fault = world.now().minus(world.params.fault_end());
-        if since_fault < latest.duration {
-            let queued = number(latest.queued.last as f64);
-            return format!("The service is down, with {queued} requests queued.");
-        }
-
-        let status = if world.params.has_fault() {
-            format!("Still down {} after the fault", duration(since_fault))
-        } else {
-            "The service is down".to_owned()
-        };
-        return format!(
-            "{status}: {offered} requests per second cause {attempts} attempts, and {goodput} \
-             succeed."
-        );
-    }
-
-    if clients.goodput() < HEALTHY_SHARE * clients.offered() {
-        return format!("Degraded: {goodput} of {offered} requests per second succeed.");
-    }
-
-    match outage(world) {
-        Micros::ZERO => format!("No outage: {goodput} requests succeeded in the last second."),
-        outage => format!(
-            "Recovered after an outage of {}. In the last second, {goodput} requests succeeded.",
-            duration(outage)
-        ),
-    }
-}
-
-/// Says how many of the competing updates have committed, and how many attempts that took.
-fn contention_outcome(world: &World) -> String {
-    let recording = world.recording();
-    let Stats { started, succeeded, latency, .. } = recording.until(Scope::Overall, world.now());
-    let attempts = number(recording.until(backend(recording), world.now()).started as f64);
-
-    match latency.max().filter(|_| succeeded == started) {
-        Some(slowest) => format!(
-            "All {started} updates committed within {}, after {attempts} attempts.",
-            duration(slowest)
-        ),
-        None => {
-            format!("{succeeded} of {started} updates have committed, after {attempts} attempts.")
-        }
-    }
-}
-
 /// Returns the scope of the component that receives the retries.
 pub(super) fn backend(recording: &Recording) -> Scope {
     // Both modes have this service. Only an invalid setup lacks it, and that measures nothing.
@@ -188,7 +110,7 @@ pub(super) fn backend(recording: &Recording) -> Scope {
 }
 
 /// Returns the intervals that have ended.
-fn past(world: &World, scope: Scope) -> impl Iterator<Item = &Stats> {
+pub(super) fn past(world: &World, scope: Scope) -> impl Iterator<Item = &Stats> {
     let recording = world.recording();
     recording.report.series(scope).take(recording.completed(world.now()))
 }
@@ -198,47 +120,44 @@ fn last_second(world: &World, scope: Scope) -> Stats {
 }
 
 /// Returns whether an interval's goodput is below half of its offered load.
-fn is_down(stats: &Stats) -> bool {
+pub(super) fn is_down(stats: &Stats) -> bool {
     2 * stats.succeeded < stats.started
 }
 
 /// Returns the total time for which the service has been down.
-fn outage(world: &World) -> Micros {
+pub(super) fn outage(world: &World) -> Micros {
     let down = past(world, Scope::Overall).filter(|stats| is_down(stats));
     Micros(down.map(|stats| stats.duration.0).sum())
 }
 
 /// Returns the most retries that have reached the service in one interval.
-fn peak_retries(world: &World) -> f64 {
+pub(super) fn peak_retries(world: &World) -> f64 {
     let intervals = past(world, backend(world.recording())).zip(past(world, Scope::Overall));
     let retries =
         intervals.map(|(backend, clients)| backend.started.saturating_sub(clients.started));
     retries.max().unwrap_or(0) as f64
 }
 
-fn recovers(world: &World) -> Result<(), Violation> {
-    let elapsed = world.now().minus(world.params.fault_end());
-    if elapsed >= GRACE_PERIOD && past(world, Scope::Overall).last().is_some_and(is_down) {
-        let when = if world.params.has_fault() {
-            format!("{} after the fault", duration(elapsed))
-        } else {
-            format!("{} into the run", duration(world.now()))
-        };
-        return violated(format!("goodput is below half of the offered load {when}"));
-    }
-    Ok(())
+/// Where a run stands with its faults, whether scheduled or injected. Random errors don't count,
+/// because they last for the whole run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Disruption {
+    NoneYet,
+    Ongoing,
+    EndedAt(Micros),
 }
 
-fn wastes_no_work(world: &World) -> Result<(), Violation> {
-    let Some(latest) = past(world, backend(world.recording())).last() else { return Ok(()) };
+impl Disruption {
+    /// Reads the faults that were recorded by `at`.
+    pub fn at(recording: &Recording, at: Micros) -> Self {
+        let counts = |fault: FaultKind| !matches!(fault, FaultKind::ErrorRate(_));
+        if recording.faults_at(at).into_values().flatten().any(counts) {
+            return Self::Ongoing;
+        }
 
-    match latest.count(Counter::Wasted) {
-        0 => Ok(()),
-        wasted => violated(format!(
-            "{wasted} requests completed after their clients had timed out, in the {} that ended \
-             at {}",
-            duration(latest.duration),
-            duration(world.now())
-        )),
+        let mut events = recording.events_until(at).iter();
+        let last =
+            events.rfind(|event| matches!(event.change, Change::Fault(kind) if counts(kind)));
+        last.map_or(Self::NoneYet, |event| Self::EndedAt(event.at))
     }
 }

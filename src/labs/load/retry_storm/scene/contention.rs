@@ -34,9 +34,9 @@ pub(super) fn draw(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
     scene.add("attempts", Link::arrow(attempts, RETRY));
     scene.add("attempts/count", Label::new(text, attempts.point_at(0.5).offset(0.0, -14.0), RETRY));
 
-    if state.errors() > 0 {
+    if state.conflicts() > 0 {
         let conflicts = Route::between(servers, clients).in_lane(9.0);
-        let text = format!("{} conflicts", format::number(state.errors() as f64));
+        let text = format!("{} conflicts", format::number(state.conflicts() as f64));
         let anchor = conflicts.point_at(0.5).offset(0.0, 14.0);
         scene.add("conflicts", Link::dashed_arrow(conflicts, Tone::Red));
         scene.add("conflicts/count", Label::new(text, anchor, Tone::Red));

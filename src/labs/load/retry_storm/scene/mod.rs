@@ -14,6 +14,7 @@ use hb_diagram::scene::{
 use hb_service_sim::FaultKind;
 use hb_service_views::format;
 use hb_service_views::scene::{Instance, Stream, crowd};
+use hb_sim::prose::machine_letter;
 use hb_sim::{History, Micros, capitalize, cast};
 
 use self::layout::Layout;
@@ -39,7 +40,8 @@ pub fn draw(history: &History<World>, at: Micros, canvas: Canvas) -> Scene {
         return Scene::new(canvas, "These settings can’t be simulated.");
     };
     let layout = Layout::new(canvas, &state);
-    let mut scene = Scene::new(canvas, wording::description(&state));
+    let explanation = hb_service_views::explain(history, at);
+    let mut scene = Scene::new(canvas, wording::description(&explanation, &state));
 
     if state.is_contention() {
         contention::draw(&mut scene, &state, &layout);
@@ -59,7 +61,7 @@ pub fn draw(history: &History<World>, at: Micros, canvas: Canvas) -> Scene {
         }
     }
 
-    if let Some((text, center)) = wording::explanation(&state).zip(layout.callout) {
+    if let Some((text, center)) = explanation.callout.as_deref().zip(layout.callout) {
         scene.add("callout", Callout::new(text, center, canvas.pick(280.0, 600.0)));
     }
     if let Some(bounds) = layout.chart {
@@ -77,7 +79,9 @@ pub fn stats(history: &History<World>, at: Micros) -> Vec<Stat> {
     let load = wording::amount(&state, state.service.started);
     let load = Stat::new("Total load", load, load_tone);
     let capacity = format!("{}/s", format::number(state.capacity()));
-    let capacity = (!state.is_burst).then(|| Stat::new("Service capacity", capacity, Tone::Ink));
+    let is_impaired = state.instances.iter().any(|instance| condition(instance).is_some());
+    let label = if is_impaired { "Normal capacity" } else { "Service capacity" };
+    let capacity = (!state.is_burst).then(|| Stat::new(label, capacity, Tone::Ink));
     let failed = Stat::new("Failed so far", format::number(failed as f64), Tone::Ink);
     [load].into_iter().chain(capacity).chain([failed]).collect()
 }
@@ -101,12 +105,25 @@ fn service(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
     }
 
     let anchor = layout.service.below(8.0);
-    let name = match state.instances.iter().find_map(condition) {
-        Some(word) => Label::new(capitalize(word), anchor, Tone::Red),
+    let name = match trouble(&state.instances) {
+        Some(text) => Label::new(text, anchor, Tone::Red),
         None if state.proxies.is_empty() => Label::new("Service", anchor, Tone::Ink),
         None => Label::new(capitalize(INVENTORY), anchor, Tone::Ink),
     };
     scene.add("service/name", name);
+}
+
+/// Says what is wrong with the instances. There is room for one word, so a fault that has no badge
+/// comes first.
+fn trouble(instances: &[Instance]) -> Option<String> {
+    let faulty = instances.iter().filter(|instance| condition(instance).is_some());
+    let instance = faulty.min_by_key(|instance| instance.fault().is_some())?;
+    let word = condition(instance)?;
+
+    if instances.iter().all(|other| condition(other) == Some(word)) {
+        return Some(capitalize(word));
+    }
+    Some(format!("{} {word}", machine_letter(instance.node.instance)))
 }
 
 /// Returns what is wrong with an instance, apart from random errors, which leave it usable.

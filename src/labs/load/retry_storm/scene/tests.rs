@@ -53,3 +53,9 @@ fn each_layer_multiplies_the_attempts() {
     let multiple = |layer| scene.text_of(&format!("{layer}/multiple")).unwrap();
     assert_eq!(["gateway", "orders", "inventory"].map(multiple), ["3×", "9×", "27×"]);
 }
+
+#[test]
+fn a_restarted_instance_is_no_longer_stalled() {
+    let scene = last_scene("rate=50;length=5s;fault-duration=10s;do=2s:crash:n1,3s:restart:n1");
+    assert_eq!(scene.text_of("service/name").unwrap(), "B stalled");
+}

@@ -1,0 +1,79 @@
+//! The lab's invariants.
+
+use hb_service_sim::{Counter, Scope, Stats};
+use hb_service_views::format::duration;
+use hb_sim::prose::count_of;
+use hb_sim::{Micros, Property, Violation, violated};
+
+use super::params::{self, Mode};
+use super::world::{Disruption, World, backend, is_down, past};
+
+/// The ID of the invariant that an outage ends soon after its fault.
+pub(super) const RECOVERS: &str = "recovers";
+/// The ID of the invariant that no response comes after its timeout.
+pub(super) const NO_WASTED_WORK: &str = "no-wasted-work";
+/// How long the service has to recover after the fault ends.
+const GRACE_PERIOD: Micros = Micros::from_secs(3);
+
+pub(super) const ALL: &[Property<World>] = &[
+    Property::new(RECOVERS, "Goodput recovers to 50%")
+        .description(
+            "From three seconds after the fault ends, goodput is at least half of the offered \
+             load.",
+        )
+        .check(recovers)
+        .applies_when(is_overload)
+        .tested_when(
+            |world| settled_interval(world).is_some(),
+            "It takes new requests after three seconds without a fault.",
+        ),
+    Property::new(NO_WASTED_WORK, "No wasted work")
+        .description("The service never completes a request whose client has timed out.")
+        .check(wastes_no_work)
+        .applies_when(is_overload)
+        .tested_when(has_done_work, "The service hasn’t completed a request."),
+];
+
+fn is_overload(world: &World) -> bool {
+    world.params.config.get(params::MODE) == Mode::Overload
+}
+
+fn has_done_work(world: &World) -> bool {
+    past(world, backend(world.recording())).any(|stats| stats.succeeded > 0)
+}
+
+/// Returns the clients' latest interval, if it has requests and the grace period is over.
+fn settled_interval(world: &World) -> Option<&Stats> {
+    let calm = match Disruption::at(world.recording(), world.now()) {
+        Disruption::NoneYet => world.now(),
+        Disruption::Ongoing => return None,
+        Disruption::EndedAt(end) => world.now().minus(end),
+    };
+    past(world, Scope::Overall).last().filter(|stats| calm >= GRACE_PERIOD && stats.started > 0)
+}
+
+fn recovers(world: &World) -> Result<(), Violation> {
+    if !settled_interval(world).is_some_and(is_down) {
+        return Ok(());
+    }
+
+    let when = match Disruption::at(world.recording(), world.now()) {
+        Disruption::EndedAt(end) => format!("{} after the fault", duration(world.now().minus(end))),
+        _ => format!("{} into the run", duration(world.now())),
+    };
+    violated(format!("goodput is below half of the offered load {when}"))
+}
+
+fn wastes_no_work(world: &World) -> Result<(), Violation> {
+    let Some(latest) = past(world, backend(world.recording())).last() else { return Ok(()) };
+
+    match latest.count(Counter::Wasted) {
+        0 => Ok(()),
+        wasted => violated(format!(
+            "{} completed after timing out, in the {} that ended at {}",
+            count_of(wasted, "request"),
+            duration(latest.duration),
+            duration(world.now())
+        )),
+    }
+}

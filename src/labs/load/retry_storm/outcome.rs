@@ -1,0 +1,211 @@
+//! How the service is doing at one moment, and why.
+
+use hb_service_sim::{Counter, Failure, FaultKind, Scope};
+use hb_service_views::scene::Instance;
+use hb_sim::{History, Micros};
+
+use super::invariants::RECOVERS;
+use super::params::{self, Jitter};
+use super::setup::FAULT_START;
+use super::state::State;
+use super::world::{Disruption, World, is_down, outage, peak_retries};
+
+/// The service is degraded if its goodput is below this share of the offered load.
+const HEALTHY_SHARE: f64 = 0.9;
+
+/// What has happened by one moment.
+pub(super) struct Outcome<'a> {
+    pub state: State<'a>,
+    pub status: Status,
+    pub finding: Option<Finding>,
+    /// Whether the service is down without a fault, and has violated [`RECOVERS`].
+    pub is_violation: bool,
+}
+
+/// What the clients are getting.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Status {
+    Starting,
+    /// They compete for one row.
+    Contention,
+    /// They all started together, and at most this many retries arrived in one interval.
+    Burst {
+        peak_retries: f64,
+    },
+    /// Nothing succeeds, during a fault or just after it.
+    Interrupted,
+    /// Under half of the requests succeed, with no fault in effect.
+    Down {
+        since_fault: Option<Micros>,
+    },
+    Degraded,
+    /// Requests succeed, after being down for this long in all.
+    Healthy {
+        outage: Micros,
+    },
+}
+
+/// What the recorded attempts show.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Finding {
+    /// Every layer sends more attempts than it gets.
+    Multiplied,
+    /// A burst's retries wait for random times.
+    Jittered,
+    /// The losers of a write conflict all wait equally long.
+    Collided,
+    /// A burst's retries all wait equally long.
+    Lockstep,
+    Crashed,
+    Stalled,
+    /// Attempts fail while a slow instance has a queue.
+    Slow,
+    /// New requests alone exceed the capacity.
+    TooManyRequests,
+    /// Responses are late, and it's the retries that exceed the capacity.
+    Storm,
+    /// The service has attempts that no client is waiting for.
+    Backlog,
+    /// Attempts are rejected, and none time out.
+    Shedding,
+    /// Most errors are the callers' own rejections.
+    Throttled,
+    BudgetSpent,
+    ErrorsRetried,
+    ErrorsNotRetried,
+    SpareCapacity,
+    /// An outage has ended, and the budget has denied retries.
+    RecoveredWithBudget,
+    Recovered,
+}
+
+impl<'a> Outcome<'a> {
+    /// Reads the run up to `at`. Returns `None` if it couldn't be simulated.
+    pub fn at(history: &'a History<World>, at: Micros) -> Option<Self> {
+        let state = State::read(history.last(), at)?;
+        let status = status(&history.world_at(at), &state);
+
+        let mut finding = retry_pattern(&state).or_else(|| fault(&state));
+        // A burst's counts cover the whole run, so they don't say how the service is doing now.
+        if !state.is_burst {
+            finding = finding.or_else(|| trouble(&state)).or_else(|| health(&state, status));
+        }
+
+        let is_violation =
+            matches!(status, Status::Down { .. }) && history.is_violated(RECOVERS, at);
+        Some(Self { state, status, finding, is_violation })
+    }
+}
+
+fn status(world: &World, state: &State<'_>) -> Status {
+    let at = state.snapshot.at;
+    let latest = state.snapshot.latest(Scope::Overall).filter(|_| state.totals.started > 0);
+    let Some(latest) = latest else { return Status::Starting };
+
+    if state.is_contention() {
+        return Status::Contention;
+    }
+    if state.is_burst {
+        return Status::Burst { peak_retries: peak_retries(world) };
+    }
+    if state.is_stopped() {
+        return Status::Interrupted;
+    }
+    if at < FAULT_START && state.totals.error_rate().is_none() {
+        return Status::Starting;
+    }
+
+    if is_down(latest) {
+        match Disruption::at(world.recording(), at) {
+            Disruption::NoneYet => Status::Down { since_fault: None },
+            Disruption::EndedAt(end) if at.minus(end) >= latest.duration => {
+                Status::Down { since_fault: Some(at.minus(end)) }
+            }
+            _ if latest.succeeded == 0 => Status::Interrupted,
+            _ => Status::Degraded,
+        }
+    } else if state.requests.goodput() < HEALTHY_SHARE * state.requests.offered() {
+        Status::Degraded
+    } else {
+        Status::Healthy { outage: outage(world) }
+    }
+}
+
+/// Finds retries that multiply through layers, or that follow a burst.
+fn retry_pattern(state: &State<'_>) -> Option<Finding> {
+    if state.retries() == 0 {
+        return None;
+    }
+
+    let mut counts = vec![state.requests.started];
+    counts.extend(state.proxies.iter().map(|(_, received)| received.started));
+    counts.push(state.calls.started);
+    let has_jitter = state.config.get(params::BACKOFF) > Micros::ZERO
+        && state.config.get(params::JITTER) != Jitter::None;
+
+    if !state.proxies.is_empty() && counts.is_sorted_by(|outer, inner| outer < inner) {
+        Some(Finding::Multiplied)
+    } else if !state.is_burst || state.requests.started == 1 {
+        None
+    } else if has_jitter {
+        Some(Finding::Jittered)
+    } else if state.conflicts() > 0 {
+        Some(Finding::Collided)
+    } else {
+        // A budget or a throttle can stop most of the retries.
+        let retries = state.service.started.saturating_sub(state.requests.started);
+        (2 * retries >= state.requests.started).then_some(Finding::Lockstep)
+    }
+}
+
+fn fault(state: &State<'_>) -> Option<Finding> {
+    let is_lagging = |instance: &Instance| {
+        instance.queued > 0
+            && instance.faults.iter().any(|fault| matches!(fault, FaultKind::Slow(_)))
+    };
+
+    if state.instances.iter().any(|instance| instance.faults.contains(&FaultKind::Crash)) {
+        Some(Finding::Crashed)
+    } else if state.is_stopped() {
+        Some(Finding::Stalled)
+    } else {
+        (state.calls.failed() > 0 && state.instances.iter().any(is_lagging))
+            .then_some(Finding::Slow)
+    }
+}
+
+/// Finds why recent attempts were late or failed.
+fn trouble(state: &State<'_>) -> Option<Finding> {
+    if state.is_behind() && state.is_overloaded() {
+        let is_due_to_retries = state.retries() > 0 && state.requests.offered() <= state.capacity();
+        Some(if is_due_to_retries { Finding::Storm } else { Finding::TooManyRequests })
+    } else if state.is_behind() || state.errors() == 0 {
+        (state.abandoned() > 0).then_some(Finding::Backlog)
+    } else if 2 * state.calls.failed_with(Failure::Throttled) > state.errors() {
+        Some(Finding::Throttled)
+    } else if state.is_shedding() {
+        (state.timeouts() == 0).then_some(Finding::Shedding)
+    } else if state.calls.count(Counter::RetriesDenied) > 0 && state.requests.failed() > 0 {
+        Some(Finding::BudgetSpent)
+    } else if state.retries() > 0 {
+        Some(Finding::ErrorsRetried)
+    } else {
+        (state.requests.failed() >= state.errors()).then_some(Finding::ErrorsNotRetried)
+    }
+}
+
+/// Describes a service that has no fault and no recent failures.
+fn health(state: &State<'_>, status: Status) -> Option<Finding> {
+    let Status::Healthy { outage } = status else { return None };
+    let has_fault = state.instances.iter().any(|instance| !instance.faults.is_empty());
+
+    if has_fault || state.calls.failed() > 0 || state.service.offered() >= state.capacity() {
+        None
+    } else if outage == Micros::ZERO {
+        Some(Finding::SpareCapacity)
+    } else if state.blocked > 0 {
+        Some(Finding::RecoveredWithBudget)
+    } else {
+        Some(Finding::Recovered)
+    }
+}
