@@ -7,6 +7,7 @@ use hb_service_views as service;
 
 /// The lab that gives the same traffic to five rate limiting algorithms.
 pub static LAB: Lab = Lab {
+    version: 2,
     question: "The limit is 5 requests per second. How did 10 get through?",
     parameters: params::PARAMETERS,
     slowdown: 2,

@@ -1,8 +1,13 @@
 //! Rate limiting: five algorithms limit the same client, on one gateway or several.
 
 mod declaration;
+mod explanation;
+mod invariants;
+mod outcome;
 mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 mod state;
 #[cfg(test)]
 mod tests;

@@ -69,7 +69,8 @@ pub(super) struct State<'a> {
     pub snapshot: Snapshot<'a>,
     pub algorithm: Algorithm,
     pub counting: Counting,
-    pub is_sticky: bool,
+    /// Whether gateways that each have the full limit have allowed more than one of them would.
+    pub exceeds_one_count: bool,
     /// The client's requests per second.
     pub rate: u32,
     /// The intended limit, in requests per second.
@@ -103,11 +104,17 @@ impl<'a> State<'a> {
             Allowance::replay(limiter, arrivals, at)
         };
 
+        let mut single = Limiter::new(limiter);
+        let exceeds_one_count = counting == Counting::Local
+            && requests
+                .iter()
+                .any(|request| request.is_allowed && single.admit(request.arrived).is_none());
+
         Self {
             snapshot: Snapshot::new(recording, at, TRIP),
             algorithm: config.get(params::ALGORITHM),
             counting,
-            is_sticky: config.get(params::STICKY),
+            exceeds_one_count,
             rate: config.get(params::RATE),
             limit: world.params.limit(),
             share: cast(limiter.limit),
@@ -148,11 +155,9 @@ impl<'a> State<'a> {
     }
 
     pub fn verdict(&self) -> Verdict {
-        let multiplies_limit =
-            !self.has_one_gateway() && self.counting == Counting::Local && !self.is_sticky;
         if self.peak.requests <= self.limit {
             Verdict::WithinLimit
-        } else if self.algorithm == Algorithm::TokenBucket && !multiplies_limit {
+        } else if self.algorithm == Algorithm::TokenBucket && !self.exceeds_one_count {
             Verdict::Burst
         } else {
             Verdict::OverLimit

@@ -62,3 +62,9 @@ fn full_local_limits_do_not_solve_the_gateway_challenge() {
     let peak = metric(greedy, Metric::SlidingLogPeak);
     assert!(verdict.unwrap_err().contains(&format!("gets {peak} requests")));
 }
+
+#[test]
+fn the_headline_is_about_the_selected_algorithm() {
+    let headline = explanation_of("scenario=split-limit;start=400ms;sticky=on;at=end").headline;
+    assert!(headline.contains("the sliding log lets only 5 requests"), "{headline}");
+}

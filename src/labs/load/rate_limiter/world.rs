@@ -4,8 +4,10 @@ use hb_service_sim::{
     Arrivals, BalancerConfig, BalancerPolicy, Call, Client, Design, Keys, LimitScope,
     LimiterConfig, Sampling, Scope, Service, Step, Traffic, Workload,
 };
-use hb_sim::{Config, Lab, Micros, Property, Violation, violated};
+use hb_sim::{Config, Explanation, History, Lab, Micros, Property};
 
+use super::invariants;
+use super::outcome::Outcome;
 use super::params::{self, Algorithm, Counting, Pattern};
 use super::{LAB, Metric};
 use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, to_millis};
@@ -124,71 +126,10 @@ pub(super) fn selected(world: &ServiceWorld<RateLimiter>) -> &Recording {
     world.recordings().get(algorithm as usize).unwrap_or(world.recording())
 }
 
-/// Returns each algorithm's peak and name, from the highest peak to the lowest.
-fn ranking(world: &ServiceWorld<RateLimiter>) -> [(usize, String); Algorithm::ALL.len()] {
-    let mut peaks = std::array::from_fn(|index| {
-        let recording = &world.recordings()[index];
-        (Peak::of(recording, world.now()).requests, recording.setup.label.to_lowercase())
-    });
-    peaks.sort_by_key(|&(peak, _)| std::cmp::Reverse(peak));
-    peaks
-}
-
-/// Checks that no algorithm has let more than twice the limit through in one second.
-fn burst_is_bounded(world: &ServiceWorld<RateLimiter>) -> Result<(), Violation> {
-    let [(peak, name), ..] = ranking(world);
-    if peak > 2 * world.params.limit() {
-        return violated(format!("the {name} let {peak} requests through in one second"));
-    }
-    Ok(())
-}
-
-/// Returns a clause that says how the `highest` and `lowest` peaks compare with the limit. `name`
-/// is the algorithm with the highest.
-fn compare_with_limit(
-    world: &ServiceWorld<RateLimiter>,
-    name: &str,
-    highest: usize,
-    lowest: usize,
-) -> String {
-    let config = &world.params.config;
-    let limit = world.params.limit();
-    let rate = config.get(params::RATE) as usize;
-    let [sliding_log, token_bucket] = [Algorithm::SlidingLog, Algorithm::TokenBucket]
-        .map(|algorithm| world.recordings()[algorithm as usize].until(Scope::Overall, world.now()));
-
-    if highest == 0 {
-        "and no requests have arrived yet".to_owned()
-    } else if lowest > limit {
-        format!(
-            "but every algorithm lets at least {lowest} through, because each gateway counts \
-             separately"
-        )
-    } else if rate < limit && token_bucket.failed() > sliding_log.failed() {
-        format!(
-            "and the client averages {rate}, but the token bucket is so small that it rejects {} \
-             of {} requests",
-            token_bucket.failed(),
-            token_bucket.started
-        )
-    } else if highest > limit {
-        format!("but the {name} lets {highest} requests through in one second")
-    } else if highest < limit && sliding_log.failed() > 0 && config.get(params::STICKY) {
-        format!(
-            "but at most {highest} get through, because the client uses only one gateway’s share"
-        )
-    } else {
-        "and no algorithm has exceeded it".to_owned()
-    }
-}
-
 impl ServiceLab for RateLimiter {
     type Metric = Metric;
 
-    const INVARIANTS: &'static [Property<ServiceWorld<Self>>] =
-        &[Property::new("bounded-burst", "At most twice the limit")
-            .description("No algorithm lets more than twice the limit through in any one second.")
-            .check(burst_is_bounded)];
+    const INVARIANTS: &'static [Property<ServiceWorld<Self>>] = invariants::ALL;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -217,19 +158,8 @@ impl ServiceLab for RateLimiter {
         Vec::new()
     }
 
-    fn outcome(world: &ServiceWorld<Self>) -> String {
-        let limit = world.params.limit();
-        let [(highest, name), .., (lowest, _)] = ranking(world);
-        let result = compare_with_limit(world, &name, highest, lowest);
-        let comparison = format!("The limit is {limit} per second, {result}.");
-
-        // The comparison is about the worst case, which may not be the algorithm on screen.
-        let recording = selected(world);
-        let peak = Peak::of(recording, world.now()).requests;
-        if peak == highest {
-            return comparison;
-        }
-        format!("{comparison} The {} peaks at {peak}.", recording.setup.label.to_lowercase())
+    fn explain(history: &History<ServiceWorld<Self>>, at: Micros) -> Explanation {
+        Outcome::at(history, at).explain()
     }
 
     fn metric(world: &ServiceWorld<Self>, metric: Metric) -> Option<f64> {

@@ -36,7 +36,8 @@ const GAUGE: Icon = Icon::Pictogram(
 pub fn draw(history: &History<ServiceWorld<RateLimiter>>, at: Micros, canvas: Canvas) -> Scene {
     let state = State::read(history.last(), at.min(history.end()));
     let layout = Layout::new(canvas, &state);
-    let mut scene = Scene::new(canvas, wording::description(&state));
+    let explanation = hb_service_views::explain(history, at);
+    let mut scene = Scene::new(canvas, wording::description(&explanation, &state));
 
     endpoints(&mut scene, &layout, &state);
     if let [allowance] = state.allowances.as_slice() {
@@ -50,7 +51,7 @@ pub fn draw(history: &History<ServiceWorld<RateLimiter>>, at: Micros, canvas: Ca
     }
     requests(&mut scene, &layout, &state);
 
-    if let Some(text) = wording::explanation(&state) {
+    if let Some(text) = explanation.callout {
         scene.add("callout", Callout::new(&text, layout.callout(), canvas.bounds().width()));
     }
     if let Some(bounds) = layout.timeline {

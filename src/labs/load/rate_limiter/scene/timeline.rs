@@ -17,6 +17,8 @@ const HEADING: f64 = 24.0;
 const PADDING: f64 = 6.0;
 /// The most room for one request.
 const MAX_PITCH: f64 = 52.0;
+/// The share of a sliding window that must be in view for it to be labeled as a second.
+const NEARLY_WHOLE: f64 = 0.9;
 
 /// The scales of the timeline, which are fixed for a run. Requests stack up in equal columns.
 struct Plot {
@@ -49,6 +51,10 @@ impl Plot {
         if window_start(first) == window_start(last) {
             first = window_start(first);
             last = Micros(first.0 + WINDOW.0 - 1);
+        }
+        // A sliding window needs room to be a whole second wide.
+        if state.algorithm == Algorithm::SlidingLog && state.has_one_gateway() {
+            first = first.min(last.minus(WINDOW));
         }
 
         // Stacking requests two deep halves the number of columns, and so on.
@@ -149,7 +155,11 @@ fn sliding_window(scene: &mut Scene, plot: &Plot, state: &State<'_>) {
     let [_, edge] = plot.edges(at);
     let bounds = Rect { right: (edge + PADDING).min(plot.bounds.right), ..bounds };
     let count = wording::count(state, allowance);
-    window(scene, "window", bounds, vec![format!("The last second: {count}"), count]);
+
+    let second = plot.x(WINDOW) - plot.x(Micros::ZERO);
+    let title =
+        (bounds.width() >= NEARLY_WHOLE * second).then(|| format!("The last second: {count}"));
+    window(scene, "window", bounds, title.into_iter().chain([count]).collect());
 }
 
 /// Adds a window's box, with the first of `texts` that fits inside it.

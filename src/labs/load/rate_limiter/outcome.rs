@@ -1,0 +1,80 @@
+//! What the selected algorithm has let through by one moment, and why.
+
+use hb_service_views::ServiceWorld;
+use hb_sim::{History, Micros};
+
+use super::params::{Algorithm, Counting};
+use super::state::{State, Verdict, window_start};
+use super::world::{RateLimiter, WINDOW};
+
+/// What has happened by one moment.
+pub(super) struct Outcome<'a> {
+    pub state: State<'a>,
+    pub finding: Finding,
+}
+
+/// What the recorded requests show.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Finding {
+    NoRequests,
+    /// Over the limit: the gateways allowed requests that a single count would have rejected.
+    SeparateCounts,
+    /// Over the limit: the busiest second has `extra` requests after a fixed window's reset.
+    Reset {
+        at: Micros,
+        extra: usize,
+    },
+    /// Over the limit, with a sliding counter.
+    LowEstimate,
+    /// Over the limit, as a token bucket intends.
+    SavedTokens,
+    /// Every request reached one gateway, which rejected some because it has only a share.
+    OneShare,
+    /// Every request reached one of several gateways that each have the full limit.
+    OneGateway,
+    /// A bucket rejected requests, though the client is within its rate.
+    SmallBucket,
+    /// Nothing stands out.
+    Routine,
+}
+
+impl<'a> Outcome<'a> {
+    /// Reads the run up to `at`.
+    pub fn at(history: &'a History<ServiceWorld<RateLimiter>>, at: Micros) -> Self {
+        let state = State::read(history.last(), at);
+        let finding = match state.verdict() {
+            Verdict::WithinLimit => within_limit(&state),
+            Verdict::Burst => Finding::SavedTokens,
+            Verdict::OverLimit => over_limit(&state),
+        };
+        Self { state, finding }
+    }
+}
+
+fn over_limit(state: &State<'_>) -> Finding {
+    match state.algorithm {
+        _ if state.exceeds_one_count => Finding::SeparateCounts,
+        Algorithm::FixedWindow => {
+            let at = window_start(state.peak.start).plus(WINDOW);
+            Finding::Reset { at, extra: state.peak_departures().filter(|&time| time >= at).count() }
+        }
+        Algorithm::SlidingCounter => Finding::LowEstimate,
+        _ => Finding::Routine,
+    }
+}
+
+fn within_limit(state: &State<'_>) -> Finding {
+    let [first, others @ ..] = &state.requests[..] else { return Finding::NoRequests };
+    let is_pinned = !state.has_one_gateway()
+        && !others.is_empty()
+        && others.iter().all(|request| request.gateway == first.gateway);
+    let is_short = state.rejected() > 0 && state.peak.requests + state.waiting() < state.limit;
+    let is_entitled = state.rate as usize <= state.share;
+
+    match state.counting {
+        Counting::Split if is_pinned && is_short => Finding::OneShare,
+        Counting::Local if is_pinned => Finding::OneGateway,
+        _ if is_short && is_entitled && state.has_bucket() => Finding::SmallBucket,
+        _ => Finding::Routine,
+    }
+}
