@@ -2,8 +2,13 @@
 //! circuit breakers on either call try to contain it.
 
 mod declaration;
+mod explanation;
+mod invariants;
+mod outcome;
 mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 mod state;
 #[cfg(test)]
 mod tests;

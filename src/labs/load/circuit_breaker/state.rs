@@ -1,6 +1,6 @@
 //! What is true of the store's services and pages at one time.
 
-use hb_service_sim::{BreakerState, Call, Change, Counter, Scope, Stats};
+use hb_service_sim::{BreakerState, Call, Counter, Scope, Stats};
 use hb_service_views::Recording;
 use hb_service_views::scene::Snapshot;
 use hb_sim::Micros;
@@ -46,11 +46,16 @@ impl Service {
             failure_mode(recording, DELIVERY, at).is_some()
         };
 
+        // A crash frees every worker, and the statistics can be from before it.
+        let failure = failure_mode(recording, tier, at);
+        let is_up = failure != Some(FailureMode::Down);
+        let busy = world::latest(store, recording.component(tier.name), |stats| stats.busy.last);
+
         Self {
             tier,
-            failure: failure_mode(recording, tier, at),
-            busy: world::latest(store, recording.component(tier.name), |stats| stats.busy.last),
-            stuck: if is_callee_in_trouble { world::blocked(store, tier) } else { 0 },
+            failure,
+            busy: if is_up { busy } else { 0 },
+            stuck: if is_up && is_callee_in_trouble { world::blocked(store, tier) } else { 0 },
             call,
             attempts: attempts.unwrap_or_default(),
             breaker: has_breaker.then(|| breaker_state(recording, tier, at)),
@@ -111,12 +116,21 @@ impl<'a> State<'a> {
         }
     }
 
+    /// Returns the first of web and product that is down. Every page needs both.
+    pub fn crashed_caller(&self) -> Option<Tier> {
+        let [callers @ .., _] = &self.services;
+        callers
+            .iter()
+            .find(|caller| caller.failure == Some(FailureMode::Down))
+            .map(|caller| caller.tier)
+    }
+
     /// Returns what customers have been getting recently.
     pub fn pages(&self) -> Pages {
         let [_, product, _] = &self.services;
         let has_hung_calls = product.stuck > 0 && product.attempts.succeeded == 0;
 
-        if self.requests.failed() > 0 {
+        if self.requests.failed() > 0 || self.crashed_caller().is_some() {
             Pages::Failing
         } else if self.queued > 0 {
             if self.requests.succeeded == 0 { Pages::Stalled } else { Pages::Slow }
@@ -137,16 +151,5 @@ impl<'a> State<'a> {
         let Some(call) = PRODUCT.outgoing(recording) else { return 0 };
         let past = recording.report.series(call).take(recording.completed(at));
         past.map(|stats| stats.in_flight.last).max().unwrap_or(0)
-    }
-
-    /// Returns whether product's breaker has opened yet.
-    pub fn has_opened(&self) -> bool {
-        let Snapshot { recording, at, .. } = self.snapshot;
-        let call = PRODUCT.outgoing(recording);
-        let mut past = recording.report.events.iter().take_while(|event| event.at <= at);
-        past.any(|event| match event.change {
-            Change::Breaker(edge, BreakerState::Open) => call == Some(Scope::Edge(edge)),
-            _ => false,
-        })
     }
 }

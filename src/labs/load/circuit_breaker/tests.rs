@@ -91,3 +91,15 @@ fn breaker_follows_the_worked_example() {
     assert_eq!(allowed, [1, 2, 3, 4, 5, 6, 17, 18, 19, 30, 31, 32]);
     assert_eq!(breaker.state(), BreakerState::Closed);
 }
+
+#[test]
+fn a_hang_cascades_without_protection() {
+    assert_eq!(violations("length=3s"), ["no-cascade"]);
+}
+
+#[test]
+fn the_readers_actions_decide_whether_delivery_has_recovered() {
+    let run = "fault=down;breaker=on;open-for=10s;length=6s";
+    assert_eq!(violations(&format!("{run};do=2s:restart:n3")), ["dates-return"]);
+    assert_eq!(metric(&format!("{run};outage=1s;do=2100ms:crash:n3"), Metric::Needless), 10);
+}

@@ -1,16 +1,20 @@
 //! The online store from the resilience chapter, and what happens to its pages.
 
+use std::ops::Range;
+
 use hb_service_sim::policy::breaker::Window;
 use hb_service_sim::{
     Arrivals, BreakerConfig, BreakerState, Call, Change, Client, Counter, Design, Distribution,
     Failure, Fault, FaultKind, Keys, Node, Scope, Service, Stats, Step, Traffic, Workload,
 };
-use hb_sim::prose::{capitalize, format_thousands};
-use hb_sim::{Config, Lab, Micros, Param, Property, Violation, violated};
+use hb_sim::prose::capitalize;
+use hb_sim::{Config, Explanation, History, Lab, Micros, Param, Property};
 
+use super::invariants;
+use super::outcome::Outcome;
 use super::params::{self, FailureMode, Pattern, Placement, WindowType};
 use super::{LAB, Metric};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format};
+use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup};
 
 /// One service in the chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,12 +41,8 @@ const CUSTOMERS: &str = "customers";
 pub(super) const PAGES_PER_SECOND: f64 = 500.0;
 /// One page in this many shows a delivery date.
 const PAGES_PER_DATE: u32 = 5;
-/// How far back the outcome looks to judge whether pages are loading.
-const RECENT: Micros = Micros::from_secs(2);
 /// When `delivery` starts to fail.
 const FAULT_AT: Micros = Micros::from_secs(1);
-/// The most calls that may be rejected after `delivery` recovers: one second's worth.
-pub(super) const MAX_NEEDLESS: u32 = 100;
 
 impl Tier {
     /// Builds the service, which does its own work and then makes `call`, if there is one.
@@ -155,18 +155,50 @@ pub(super) fn failure_mode(recording: &Recording, tier: Tier, at: Micros) -> Opt
     }
 }
 
+/// Returns the periods up to `at` in which delivery was healthy after a fault, whether scheduled or
+/// injected. One that hasn't ended lasts until [`Micros::END`].
+fn recoveries(recording: &Recording, at: Micros) -> Vec<Range<Micros>> {
+    let mut periods: Vec<Range<Micros>> = Vec::new();
+    let mut was_failing = false;
+
+    let events = recording.events_until(at).iter();
+    for event in events.filter(|event| matches!(event.change, Change::Fault(_))) {
+        let is_failing = failure_mode(recording, DELIVERY, event.at).is_some();
+        if is_failing && let Some(last) = periods.last_mut() {
+            last.end = last.end.min(event.at);
+        } else if was_failing && !is_failing {
+            periods.push(event.at..Micros::END);
+        }
+        was_failing = is_failing;
+    }
+    periods
+}
+
+/// Returns whether delivery has had a fault, and is healthy at `at`.
+pub(super) fn has_recovered(recording: &Recording, at: Micros) -> bool {
+    recoveries(recording, at).last().is_some_and(|period| period.end == Micros::END)
+}
+
+/// Returns the states that `caller`'s breaker has entered by `at`, latest first. A crash gives
+/// the caller a new breaker.
+pub(super) fn breaker_changes(
+    recording: &Recording,
+    caller: Tier,
+    at: Micros,
+) -> impl Iterator<Item = BreakerState> {
+    let node = recording.nodes(caller.name).next();
+    let own = recording.events_until(at).iter().rev().filter(move |event| Some(event.node) == node);
+    let since_crash = own.take_while(|event| event.change != Change::Fault(FaultKind::Crash));
+    since_crash.filter_map(|event| match event.change {
+        Change::Breaker(_, state) => Some(state),
+        _ => None,
+    })
+}
+
 /// Returns the state at `at` of the breaker on the call that `caller` makes.
 pub(super) fn breaker_state(recording: &Recording, caller: Tier, at: Micros) -> BreakerState {
-    let call = caller.outgoing(recording);
-    let latest = recording.report.events.iter().rev().find_map(|event| match event.change {
-        Change::Breaker(edge, state) if event.at <= at && call == Some(Scope::Edge(edge)) => {
-            Some(state)
-        }
-        _ => None,
-    });
-
     // A breaker is closed until its first change.
-    latest.unwrap_or(BreakerState::Closed)
+    breaker_changes(recording, caller, at).next().unwrap_or(BreakerState::Closed)
 }
 
 /// Reads a value from the latest reporting interval, or returns 0 before the first or if the tier
@@ -191,12 +223,13 @@ pub(super) fn queued(store: &Store) -> u64 {
     queue_length(WEB) + queue_length(PRODUCT)
 }
 
-/// Counts the calls that have failed for one of these reasons since `start`.
-fn failures(store: &Store, start: Micros, reasons: &[Failure]) -> u64 {
+/// Counts the calls that have failed for one of these reasons during `period`.
+fn failures(store: &Store, period: Range<Micros>, reasons: &[Failure]) -> u64 {
     let recording = store.recording();
+    let end = period.end.min(store.now());
     let count = |scope| {
-        let past = recording.report.series(scope).take(recording.completed(store.now()));
-        past.skip(recording.completed(start))
+        let past = recording.report.series(scope).take(recording.completed(end));
+        past.skip(recording.completed(period.start))
             .flat_map(|stats| reasons.iter().map(|&reason| stats.failed_with(reason)))
             .sum::<u64>()
     };
@@ -208,33 +241,20 @@ fn failures(store: &Store, start: Micros, reasons: &[Failure]) -> u64 {
 
 /// Counts the calls that have timed out.
 pub(super) fn timeouts(store: &Store) -> u64 {
-    failures(store, Micros::ZERO, &[Failure::Timeout])
+    failures(store, Micros::ZERO..Micros::END, &[Failure::Timeout])
 }
 
 /// Counts the calls that were rejected after delivery had recovered.
 pub(super) fn needless_rejections(store: &Store) -> u64 {
     let reasons = [Failure::BreakerOpen, Failure::BulkheadFull];
-    store.params.recovery().map_or(0, |start| failures(store, start, &reasons))
+    let periods = recoveries(store.recording(), store.now());
+    periods.into_iter().map(|period| failures(store, period, &reasons)).sum()
 }
 
 impl ServiceLab for CircuitBreaker {
     type Metric = Metric;
 
-    const INVARIANTS: &'static [Property<Store>] = &[
-        Property::new("no-cascade", "No cascading failure")
-            .description("No page has to queue for a worker in web or product.")
-            .check(no_cascade),
-        Property::new("dates-return", "Delivery dates return")
-            .description(
-                "After delivery recovers, at most 100 calls (one second’s worth) are rejected.",
-            )
-            .skip_reason(|store: &Store| {
-                store.params.recovery().is_none().then_some("Delivery doesn’t recover in this run.")
-            })
-            .check(dates_return),
-    ];
-
-    const EXPLAINED: &'static [&'static str] = &["no-cascade"];
+    const INVARIANTS: &'static [Property<Store>] = invariants::ALL;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -282,51 +302,8 @@ impl ServiceLab for CircuitBreaker {
         TIERS.iter().filter_map(exhausted).collect()
     }
 
-    fn outcome(store: &Store) -> String {
-        let pages = store.recording().until(Scope::Overall, store.now());
-        let recent = store.recording().recent(Scope::Overall, store.now(), RECENT);
-        let [timed_out, degraded, failed] =
-            [timeouts(store), pages.count(Counter::Degraded), pages.failed()].map(format_thousands);
-        let queued = queued(store);
-        let blocked = blocked(store, PRODUCT);
-        let workers = PRODUCT.workers;
-
-        if queued > 0 {
-            let result = if recent.succeeded == 0 {
-                "The store is down"
-            } else {
-                "The failure has cascaded"
-            };
-            let effect = match pages.failed() {
-                0 => format!("the backlog has reached {}", format_thousands(queued)),
-                _ => format!("{failed} pages have failed"),
-            };
-            format!(
-                "{result}: {blocked} of product’s {workers} workers are blocked on delivery, and \
-                 {effect}."
-            )
-        } else if let Some(rate) = recent.error_rate().filter(|&rate| rate > 0.0) {
-            format!(
-                "{} of pages are failing, {failed} so far. Delivery ties up {blocked} of product’s \
-                 {workers} workers.",
-                format::percent(rate)
-            )
-        } else if store.params.recovery().is_some_and(|at| at < store.now()) {
-            format!(
-                "{timed_out} calls timed out, and {} were rejected after delivery had recovered.",
-                format_thousands(needless_rejections(store))
-            )
-        } else if pages.count(Counter::Degraded) > 0 {
-            format!(
-                "The store stays up: delivery ties up {blocked} of {workers} workers. {degraded} \
-                 pages had no date, {timed_out} of them after a timeout."
-            )
-        } else {
-            format!(
-                "Delivery ties up {blocked} of product’s {workers} workers. Pages that need no \
-                 date are unaffected."
-            )
-        }
+    fn explain(history: &History<Store>, at: Micros) -> Explanation {
+        Outcome::at(history, at).explain()
     }
 
     fn metric(store: &Store, metric: Metric) -> Option<f64> {
@@ -351,19 +328,4 @@ fn times_opened(recording: &Recording) -> u64 {
     let openings =
         events.filter(|event| matches!(event.change, Change::Breaker(_, BreakerState::Open)));
     openings.count() as u64
-}
-
-fn no_cascade(store: &Store) -> Result<(), Violation> {
-    if queued(store) == 0 {
-        return Ok(());
-    }
-    violated("the workers were exhausted, so even pages that need no date had to queue")
-}
-
-fn dates_return(store: &Store) -> Result<(), Violation> {
-    let count = needless_rejections(store);
-    if count <= u64::from(MAX_NEEDLESS) {
-        return Ok(());
-    }
-    violated(format!("{count} calls were rejected after delivery had recovered"))
 }

@@ -1,6 +1,8 @@
 //! The call from one service to the next, on which a circuit breaker is a switch.
 
-use hb_diagram::scene::{Dot, Label, Link, Mark, Pill, Point, Rect, Route, Scene, Tone};
+use hb_diagram::scene::{
+    Align, Canvas, Dot, Label, Link, Mark, Pill, Point, Rect, Route, Scene, Tone,
+};
 use hb_service_sim::{BreakerState, Failure};
 use hb_service_views::scene::Stream;
 use hb_sim::capitalize;
@@ -31,19 +33,29 @@ pub(super) fn draw(
 
         let names = [format!("Breaker {}", breaker.name()), capitalize(breaker.name())];
         let pills = names.map(|name| Pill::new(name, anchor, tone(breaker)).filled());
-        scene.add_first_that_fits(format!("{key}/breaker"), pills);
+
+        // A phone has room for two breakers only with their short names.
+        let breakers = state.services.iter().filter(|service| service.breaker.is_some()).count();
+        let is_crowded = layout.canvas == Canvas::Narrow && breakers > 1;
+        scene.add_first_that_fits(
+            format!("{key}/breaker"),
+            pills.into_iter().skip(is_crowded.into()),
+        );
         anchor = anchor.offset(0.0, -21.0);
     } else {
         arrow(scene, &key, route, caller);
     }
     if let Some(limits) = caller.call.as_ref().and_then(wording::limits) {
-        scene.add_first_that_fits(format!("{key}/limits"), [Label::note(limits, anchor)]);
+        let corner = Point::new(to.right, anchor.y);
+        let labels = [Label::note(&limits, anchor), Label::note(&limits, corner).align(Align::End)];
+        scene.add_first_that_fits(format!("{key}/limits"), labels);
     }
 
     // Rejected calls never leave the caller.
     let rejections = [Failure::BreakerOpen, Failure::BulkheadFull];
     let rejected: u64 = rejections.map(|reason| caller.attempts.failed_with(reason)).iter().sum();
-    if caller.breaker != Some(BreakerState::Open) {
+    let would_hide_switch = layout.canvas == Canvas::Narrow && caller.breaker.is_some();
+    if caller.breaker != Some(BreakerState::Open) && !would_hide_switch {
         let rate = caller.attempts.rate(caller.attempts.started.saturating_sub(rejected));
         traffic(scene, state, layout, &key, route, rate);
     }

@@ -2,6 +2,8 @@
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 
+use crate::circuit_breaker::state::{Service, State};
+
 /// The size of a card, and how far it starts above its actor.
 const CARD_WIDTH: f64 = 72.0;
 const CARD_HEIGHT: f64 = 192.0;
@@ -16,16 +18,19 @@ pub(super) struct Layout {
     /// does that unless protections need the room.
     pub has_cards: bool,
     pub customers: Rect,
-    /// Web, product, and delivery. Without cards, the last call is the longest, to leave room for
-    /// its breaker.
+    /// Web, product, and delivery. Without cards, the calls leave room for their breakers.
     pub services: [Rect; 3],
 }
 
 impl Layout {
-    pub fn new(canvas: Canvas, has_protections: bool) -> Self {
+    pub fn new(canvas: Canvas, state: &State<'_>) -> Self {
+        let [web, ..] = &state.services;
+        let has_protections = state.services.iter().any(Service::has_protections);
         let has_cards = canvas == Canvas::Narrow && !has_protections;
         let [customers, services @ ..] = match canvas {
             Canvas::Narrow if has_cards => [44.0, 126.0, 208.0, 290.0],
+            Canvas::Narrow if web.breaker.is_some() => [39.0, 113.0, 205.0, 297.0],
+            Canvas::Wide if web.breaker.is_some() => [78.0, 218.0, 400.0, 582.0],
             Canvas::Narrow => [41.0, 117.0, 193.0, 295.0],
             Canvas::Wide => [78.0, 226.0, 374.0, 582.0],
         };

@@ -30,9 +30,9 @@ pub fn draw(history: &History<Store>, at: Micros, canvas: Canvas) -> Scene {
     let at = at.min(history.end());
     let store = history.world_at(at);
     let state = State::read(&store, at);
-    let has_protections = state.services.iter().any(Service::has_protections);
-    let layout = Layout::new(canvas, has_protections);
-    let mut scene = Scene::new(canvas, wording::description(&state));
+    let layout = Layout::new(canvas, &state);
+    let explanation = hb_service_views::explain(history, at);
+    let mut scene = Scene::new(canvas, wording::description(&explanation, &state));
 
     customers(&mut scene, &state, &layout);
     for (node, (service, bounds)) in (1..).zip(state.services.iter().zip(layout.services)) {
@@ -46,7 +46,7 @@ pub fn draw(history: &History<Store>, at: Micros, canvas: Canvas) -> Scene {
     call::draw(&mut scene, &state, &layout, product, [second, third]);
     call::draw(&mut scene, &state, &layout, web, [first, second]);
 
-    if let Some(text) = wording::explanation(&state) {
+    if let Some(text) = explanation.callout.as_deref() {
         scene.add("callout", Callout::new(text, layout.callout(), canvas.bounds().width()));
     }
     scene
@@ -140,9 +140,12 @@ fn workers(scene: &mut Scene, service: &Service, layout: &Layout, pool: Rect) {
     let percent = |workers: u64| 100 * workers / size;
     let (state, tone) = match service.stuck {
         0 => (format!("{}% busy", percent(service.busy)), Tone::Gray),
-        _ if layout.canvas == Canvas::Narrow => ("blocked".to_owned(), Tone::Red),
         stuck if stuck == size => ("all blocked".to_owned(), Tone::Red),
-        stuck => (format!("{}% blocked", percent(stuck)), Tone::Red),
+        // A phone has no room for a second digit with the longer word.
+        stuck if layout.canvas == Canvas::Narrow && percent(stuck) >= 10 => {
+            (format!("{}% stuck", percent(stuck)), Tone::Red)
+        }
+        stuck => (format!("{}% blocked", percent(stuck).max(1)), Tone::Red),
     };
     caption(scene, &key, pool, ["Workers", &state], tone);
 }

@@ -46,3 +46,12 @@ fn an_open_breaker_gives_up_the_date_to_save_the_page() {
     assert_eq!(scene.text_of("page/state").unwrap(), "✓ loads");
     assert_eq!(scene.text_of("page/date").unwrap(), "no date");
 }
+
+#[test]
+fn a_phone_has_room_for_two_breakers() {
+    let history = simulate("scenario=low-volume;breaker-on=both;window-type=count");
+    let scene = draw(&history, Micros::END, Canvas::Narrow);
+    assert_eq!(scene.text_of("web/call/breaker").unwrap(), "Closed");
+    assert_eq!(scene.text_of("product/call/breaker").unwrap(), "Half-open");
+    assert_eq!(scene.text_of("product/workers/state").unwrap(), "3% blocked");
+}

@@ -12,12 +12,11 @@ use hb_service_sim::{BreakerState, Counter, Scope, Stats};
 use hb_sim::Micros;
 use leptos::prelude::*;
 
-use crate::circuit_breaker::CircuitBreaker;
 use crate::circuit_breaker::world::{
     DELIVERY, PAGES_PER_SECOND, PRODUCT, Store, Tier, WEB, breaker_state, failure_mode,
 };
+use hb_service_views::format;
 use hb_service_views::view::lanes::{bars, legend};
-use hb_service_views::{ServiceLab, format};
 
 /// The left edge of the bands and charts, which leaves room for tick labels.
 const LEFT: f64 = 34.0;
@@ -41,12 +40,7 @@ struct State {
 pub(super) fn view(player: Player<Store>) -> AnyView {
     let frame = Frame::new(290.0);
     let snapshot = current_snapshot(player);
-    let description = move || {
-        format!(
-            "Breaker state, blocked workers, and pages over time. {}",
-            CircuitBreaker::outcome(&snapshot.get().world)
-        )
-    };
+    let description = || "Breaker state, blocked workers, and pages over time.".to_owned();
 
     view! {
         <SvgFigure frame class="circuit-breaker" label=description>

@@ -1,0 +1,88 @@
+//! The words for each outcome.
+
+use hb_service_views::format;
+use hb_sim::prose::{count_of, format_thousands};
+use hb_sim::{Explanation, capitalize};
+
+use super::invariants::NO_CASCADE;
+use super::outcome::{Finding, Outcome, Status};
+use super::world::PRODUCT;
+
+impl Outcome {
+    /// Words the status as the headline, and the finding as the callout.
+    pub fn explain(&self) -> Explanation {
+        Explanation {
+            headline: self.headline(),
+            callout: self.finding.map(|finding| callout(finding).to_owned()),
+            violations: if self.is_violation { &[NO_CASCADE] } else { &[] },
+        }
+    }
+
+    fn headline(&self) -> String {
+        let workers = format!("{} of product’s {} workers", self.blocked, PRODUCT.workers);
+        let timeouts = format!("{} timed out", count_of(self.timed_out, "call"));
+        let failures = format!("{} failed", count_of(self.failed, "page"));
+
+        match self.status {
+            Status::Pending => "Pages are still loading.".to_owned(),
+            Status::Crashed(tier) => {
+                format!("The store is down: {} has crashed, so every page fails.", tier.name)
+            }
+            Status::Cascade { is_down } => {
+                let result = if is_down { "The store is down" } else { "The failure has cascaded" };
+                let effect = match self.failed {
+                    0 => format!("the backlog has reached {}", format_thousands(self.queued)),
+                    _ => format!("{failures} so far"),
+                };
+                format!("{result}: {workers} are blocked on delivery, and {effect}.")
+            }
+            Status::Backlog => {
+                format!("The store has a backlog of {}.", count_of(self.queued, "page"))
+            }
+            Status::Failing(rate) => format!(
+                "{} of pages are failing, {} so far.",
+                capitalize(&format::error_rate(rate)),
+                format_thousands(self.failed)
+            ),
+            Status::Recovered { needless } => {
+                let verb = if needless == 1 { "was" } else { "were" };
+                let needless = format_thousands(needless);
+                let calls = format!(
+                    "{timeouts}, and {needless} {verb} rejected after delivery had recovered."
+                );
+                if self.failed == 0 { calls } else { format!("{calls} In all, {failures}.") }
+            }
+            _ if self.failed > 0 => {
+                format!("The store is up, after {failures}. Delivery ties up {workers}.")
+            }
+            Status::Degraded { no_date } => format!(
+                "The store stays up: delivery ties up {workers}. So far, {} had no date, and \
+                 {timeouts}.",
+                count_of(no_date, "page")
+            ),
+            Status::Contained => {
+                format!("Delivery ties up {workers}. Pages that need no date still load.")
+            }
+            Status::Loading => format!("Every page loads. Delivery ties up {workers}."),
+        }
+    }
+}
+
+const fn callout(finding: Finding) -> &'static str {
+    match finding {
+        Finding::CallerCrashed => "Every page needs both web and product.",
+        Finding::WebRejects => "Each call that web rejects is a failed page.",
+        Finding::StillOpen => "Delivery is back, but the breaker is still open.",
+        Finding::Open => "The open breaker fails calls fast, freeing workers.",
+        Finding::HalfOpen => "A few trial calls test whether delivery is back.",
+        Finding::NothingToCount => "Hung calls never fail, so the breaker stays closed.",
+        Finding::BulkheadHolds => "The bulkhead keeps the other workers free.",
+        Finding::AllStuck => "Delivery hung, so every worker is stuck waiting.",
+        Finding::Exhausted => "Calls to delivery took product’s spare workers.",
+        Finding::Blocking => "Each call to delivery holds a worker in product.",
+        Finding::Queueing => "Pages are waiting for a free worker.",
+        Finding::FailsFast => "Calls fail at once, so no worker blocks.",
+        Finding::Reclosed => "Trial calls succeeded, so the breaker closed.",
+        Finding::Healthy => "Calls return quickly, so most workers are free.",
+    }
+}

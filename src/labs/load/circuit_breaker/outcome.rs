@@ -1,0 +1,202 @@
+//! What has become of the store's pages at one moment, and why.
+
+use hb_service_sim::{BreakerState, Counter, Failure, Scope, Stats};
+use hb_service_views::Period;
+use hb_sim::{History, Micros};
+
+use super::invariants::NO_CASCADE;
+use super::params::FailureMode;
+use super::state::{Pages, State};
+use super::world::{self, PRODUCT, Store, Tier};
+
+/// How far back the outcome looks to judge whether pages are loading.
+const RECENT: Micros = Micros::from_secs(2);
+
+/// What has happened by one moment.
+#[derive(Debug)]
+pub(super) struct Outcome {
+    pub status: Status,
+    pub finding: Option<Finding>,
+    /// How many of product's workers are waiting for delivery.
+    pub blocked: u64,
+    /// How many pages are waiting for a worker.
+    pub queued: u64,
+    /// How many pages have failed so far.
+    pub failed: u64,
+    /// How many calls have timed out so far.
+    pub timed_out: u64,
+    /// Whether the status is a queue, which has violated [`NO_CASCADE`].
+    pub is_violation: bool,
+}
+
+/// What the customers are getting.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Status {
+    Pending,
+    /// A service that every page needs has crashed.
+    Crashed(Tier),
+    /// Pages queue while calls to a faulty delivery exhaust product's workers.
+    Cascade {
+        is_down: bool,
+    },
+    /// Pages queue for any other reason.
+    Backlog,
+    /// This share of recent pages failed.
+    Failing(f64),
+    /// Delivery has recovered, and this many calls have been rejected since.
+    Recovered {
+        needless: u64,
+    },
+    /// Pages load, and this many so far had no date.
+    Degraded {
+        no_date: u64,
+    },
+    /// Delivery has a fault, and the pages that don't need it load.
+    Contained,
+    Loading,
+}
+
+/// What the workers, the calls, and the breakers show.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Finding {
+    CallerCrashed,
+    /// Web's breaker or bulkhead rejects its calls to product.
+    WebRejects,
+    /// Product's breaker is open, though delivery is healthy.
+    StillOpen,
+    Open,
+    HalfOpen,
+    /// Calls hang with no timeout, behind a closed breaker.
+    NothingToCount,
+    /// Product's bulkhead rejects calls, and no page queues.
+    BulkheadHolds,
+    /// Delivery is hung, and all of web's and product's workers are blocked.
+    AllStuck,
+    /// Product has no free workers, and some are blocked on delivery.
+    Exhausted,
+    /// Some of product's workers are blocked on delivery.
+    Blocking,
+    Queueing,
+    /// Delivery is down, and no worker is blocked.
+    FailsFast,
+    /// Product's breaker went from half-open to closed.
+    Reclosed,
+    Healthy,
+}
+
+impl Outcome {
+    /// Reads the run up to `at`.
+    pub fn at(history: &History<Store>, at: Micros) -> Self {
+        let store = history.world_at(at);
+        let state = State::read(&store, at);
+        let status = status(&store, &state);
+
+        let finding = match status {
+            Status::Pending => None,
+            Status::Crashed(_) => Some(Finding::CallerCrashed),
+            _ => rejection(&state).or_else(|| workers(&state)).or_else(|| health(&state)),
+        };
+        let has_queue = matches!(status, Status::Cascade { .. } | Status::Backlog);
+
+        Self {
+            status,
+            finding,
+            blocked: world::blocked(&store, PRODUCT),
+            queued: state.queued,
+            failed: Period::so_far(store.recording(), at).sum(Scope::Overall, Stats::failed),
+            timed_out: world::timeouts(&store),
+            is_violation: has_queue && history.is_violated(NO_CASCADE, at),
+        }
+    }
+}
+
+fn status(store: &Store, state: &State<'_>) -> Status {
+    let recording = store.recording();
+    let at = state.snapshot.at;
+    let [_, product, delivery] = &state.services;
+    let no_date =
+        Period::so_far(recording, at).sum(Scope::Overall, |stats| stats.count(Counter::Degraded));
+
+    if let Some(tier) = state.crashed_caller() {
+        Status::Crashed(tier)
+    } else if state.queued > 0 && product.is_exhausted() {
+        let served =
+            Period::recent(recording, at, RECENT).sum(Scope::Overall, |stats| stats.succeeded);
+        Status::Cascade { is_down: served == 0 }
+    } else if let Some(rate) = state.requests.error_rate().filter(|&rate| rate > 0.0) {
+        Status::Failing(rate)
+    } else if state.queued > 0 {
+        Status::Backlog
+    } else if state.requests.succeeded == 0 {
+        Status::Pending
+    } else if world::has_recovered(recording, at) {
+        Status::Recovered { needless: world::needless_rejections(store) }
+    } else if no_date > 0 {
+        Status::Degraded { no_date }
+    } else if delivery.failure.is_some() {
+        Status::Contained
+    } else {
+        Status::Loading
+    }
+}
+
+/// Finds a protection that rejects calls. Web's comes first, because it fails whole pages.
+fn rejection(state: &State<'_>) -> Option<Finding> {
+    let [web, product, delivery] = &state.services;
+
+    // Product passes its own bulkhead's rejections on to web, if it has no fallback.
+    let [outer, inner] =
+        [web, product].map(|caller| caller.attempts.failed_with(Failure::BulkheadFull));
+    if outer > inner || web.breaker.is_some_and(|breaker| breaker != BreakerState::Closed) {
+        return Some(Finding::WebRejects);
+    }
+
+    match product.breaker? {
+        BreakerState::Open if delivery.failure.is_none() => Some(Finding::StillOpen),
+        BreakerState::Open => Some(Finding::Open),
+        BreakerState::HalfOpen => Some(Finding::HalfOpen),
+        BreakerState::Closed => None,
+    }
+}
+
+/// Finds why workers are or aren't blocked. A defense that fails or holds comes first.
+fn workers(state: &State<'_>) -> Option<Finding> {
+    let [web, product, delivery] = &state.services;
+    let is_hung = delivery.failure == Some(FailureMode::Hung) && product.stuck > 0;
+    let has_timeout = product.call.as_ref().is_some_and(|call| call.timeout.is_some());
+    let are_all_stuck =
+        [web, product].iter().all(|caller| caller.stuck == u64::from(caller.tier.workers));
+
+    if is_hung && product.breaker.is_some() && !has_timeout {
+        Some(Finding::NothingToCount)
+    } else if product.attempts.failed_with(Failure::BulkheadFull) > 0 && state.queued == 0 {
+        Some(Finding::BulkheadHolds)
+    } else if is_hung && are_all_stuck {
+        Some(Finding::AllStuck)
+    } else if product.is_exhausted() {
+        Some(Finding::Exhausted)
+    } else if product.stuck > 0 {
+        Some(Finding::Blocking)
+    } else if state.queued > 0 {
+        Some(Finding::Queueing)
+    } else {
+        (delivery.failure == Some(FailureMode::Down)).then_some(Finding::FailsFast)
+    }
+}
+
+/// Describes a store that has no fault, and serves every page.
+fn health(state: &State<'_>) -> Option<Finding> {
+    if state.pages() == Pages::Failing
+        || state.services.iter().any(|service| service.failure.is_some())
+    {
+        return None;
+    }
+
+    let changes = world::breaker_changes(state.snapshot.recording, PRODUCT, state.snapshot.at);
+    if changes.take(2).eq([BreakerState::Closed, BreakerState::HalfOpen]) {
+        return Some(Finding::Reclosed);
+    }
+    let is_idle =
+        state.services.iter().all(|service| 2 * service.busy < u64::from(service.tier.workers));
+    is_idle.then_some(Finding::Healthy)
+}
