@@ -2,8 +2,13 @@
 //! disciplines, and flow control do once load exceeds capacity.
 
 mod declaration;
+mod explanation;
+mod invariants;
+mod outcome;
 mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 mod state;
 #[cfg(test)]
 mod tests;

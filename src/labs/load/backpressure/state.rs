@@ -1,16 +1,17 @@
 //! What is true of the producer, the queue, and the server at one time.
 
 use hb_service_sim::{FaultKind, Node, Scope, Stats};
+use hb_service_views::Period;
 use hb_service_views::scene::{Instance, Snapshot};
 use hb_sim::{Micros, cast};
 
-use super::world::{INTERVALS, SERVER};
+use super::world::{INTERVALS, ORDINARY, SERVER};
 use super::{Backpressure, Params};
 
 /// How many wire crossings fit in a run, end to end. Few enough that the eye can follow each.
 const TRIPS_PER_RUN: u64 = 16;
 /// How many of the latest reporting intervals count as recent, out of [`INTERVALS`].
-const RECENT_INTERVALS: usize = 8;
+const RECENT_INTERVALS: u64 = 8;
 
 /// The system at one time.
 pub(super) struct State<'a> {
@@ -21,8 +22,8 @@ pub(super) struct State<'a> {
     pub totals: Stats,
     /// The mean latency of the latest responses.
     pub latency: Option<Micros>,
-    /// Whether any request has been rejected lately.
-    pub is_rejecting: bool,
+    /// The period that counts as lately.
+    pub recent: Period<'a>,
     /// Whether the producer has run out of credits lately.
     pub is_held_back: bool,
 }
@@ -36,10 +37,10 @@ impl<'a> State<'a> {
         let component = recording.report.topology.component(SERVER)?;
 
         let past = recording.report.series(Scope::Overall).take(recording.completed(at));
-        let mut recent =
-            past.clone().skip(recording.completed(at).saturating_sub(RECENT_INTERVALS));
+        let window = Micros(params.length.0 * RECENT_INTERVALS / INTERVALS);
+        let recent = Period::recent(recording, at, window);
         let is_held_back = params.credits.is_some_and(|credits| {
-            recent.clone().any(|stats| stats.in_flight.peak >= credits.into())
+            recent.series(ORDINARY).any(|stats| stats.in_flight.peak >= credits.into())
         });
 
         Some(Self {
@@ -48,16 +49,14 @@ impl<'a> State<'a> {
             snapshot,
             totals: recording.until(Scope::Overall, at),
             latency: past.filter_map(|stats| stats.latency.mean()).last(),
-            is_rejecting: recent.any(|stats| stats.failed() > 0),
+            recent,
             is_held_back,
         })
     }
 
     /// Returns the requests per second that the producer has sent lately.
     pub fn sending_rate(&self) -> f64 {
-        let Snapshot { recording, at, .. } = self.snapshot;
-        let window = Micros(self.params.length.0 * RECENT_INTERVALS as u64 / INTERVALS);
-        recording.recent(Scope::Overall, at, window).offered()
+        self.recent.stats(Scope::Overall).offered()
     }
 
     /// Returns the requests per second that the server can handle right now.
@@ -83,7 +82,14 @@ impl<'a> State<'a> {
     /// Returns how many more requests the producer may send, if it uses credits.
     pub fn credits_left(&self) -> Option<usize> {
         let credits: usize = cast(self.params.credits?);
-        Some(credits.saturating_sub(self.server.queued + self.server.busy))
+        let mut used = self.server.queued + self.server.busy;
+
+        // High-priority requests and bursts use no credits, and only statistics tell them apart.
+        if self.params.critical > 0 || self.params.burst > 0 {
+            let ordinary = self.snapshot.latest(ORDINARY).map_or(0, |stats| stats.in_flight.last);
+            used = used.min(cast(ordinary));
+        }
+        Some(credits.saturating_sub(used))
     }
 
     /// Returns the queue's length at the end of each interval of the whole run.

@@ -1,41 +1,34 @@
 //! A producer, one queue, and its workers.
 
 use hb_service_sim::{
-    Arrivals, Call, Client, Design, Discipline, Distribution, QueueConfig, Scope, Service, Stats,
-    Step, Traffic, Workload,
+    Arrivals, Call, Client, Design, Discipline, Distribution, Failure, QueueConfig, Scope, Service,
+    Stats, Step, Traffic, Workload,
 };
-use hb_sim::prose::format_thousands;
-use hb_sim::{Config, Lab, Micros, Property, Violation, violated};
+use hb_sim::{Config, Explanation, History, Lab, Micros, Property};
 
+use super::invariants;
+use super::outcome::Outcome;
 use super::params::{self, QueueOrder, ServiceTime};
 use super::{LAB, Metric, Params};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format, scene, to_millis};
+use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, scene, to_millis};
 
 /// A simulated run of the backpressure lab.
 pub type Backpressure = ServiceWorld<Params>;
 
 const PRODUCER: &str = "producer";
 pub(super) const SERVER: &str = "server";
+/// The source that credits apply to.
+pub(super) const ORDINARY: Scope = Scope::Traffic(0);
 /// The high-priority source.
 pub(super) const CRITICAL: Scope = Scope::Traffic(1);
 /// A slower response doesn't count as served in time.
 pub(super) const LATENCY_TARGET: Micros = Micros::from_secs(1);
-/// The longest queue that counts as keeping up: ten seconds of work, at the default capacity.
-const MAX_QUEUE: u64 = 1_000;
 /// How long CoDel lets a request wait once the queue has stopped emptying.
 const CODEL_TARGET: Micros = Micros::from_millis(50);
 /// How long the queue must go without emptying before CoDel applies its target.
 const CODEL_INTERVAL: Micros = Micros::from_millis(500);
 /// The number of reporting intervals in a run of any length.
 pub(super) const INTERVALS: u64 = 40;
-
-/// The ID of the invariant that the queue stays within [`MAX_QUEUE`].
-const KEEPS_UP_ID: &str = "keeps-up";
-const KEEPS_UP: Property<Backpressure> = Property::new(KEEPS_UP_ID, "The workers keep up")
-    .description(
-        "The queue never exceeds 1,000 requests, which is ten seconds of work at 100 per second.",
-    )
-    .check(keeps_up);
 
 impl Params {
     /// Returns when the burst arrives, if there is one: a quarter of the way through the run.
@@ -85,8 +78,7 @@ impl Params {
 impl ServiceLab for Params {
     type Metric = Metric;
 
-    const INVARIANTS: &'static [Property<Backpressure>] = &[KEEPS_UP];
-    const EXPLAINED: &'static [&'static str] = &[KEEPS_UP_ID];
+    const INVARIANTS: &'static [Property<Backpressure>] = invariants::ALL;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -137,29 +129,9 @@ impl ServiceLab for Params {
         vec![(at, format!("A burst of {} requests arrives", self.burst))]
     }
 
-    fn outcome(world: &Backpressure) -> String {
-        let until_now = |scope| world.recording().until(scope, world.now());
-        let stats = until_now(Scope::Overall);
-        let (Some(mean), Some(p99)) = (stats.latency.mean(), stats.latency.quantile(0.99)) else {
-            return "No request has completed yet.".to_owned();
-        };
-        let latency = format!(
-            "Mean latency is {}, and p99 is {}.",
-            format::duration(mean),
-            format::duration(p99)
-        );
-
-        let Some(overload) = describe_overload(&world.params, &stats) else {
-            let service_time = world.params.mean_service_time();
-            return format!("{latency} The work itself averages {service_time}.");
-        };
-
-        let critical = until_now(CRITICAL);
-        if critical.started == 0 {
-            return format!("{overload} {latency}");
-        }
-        let in_time = format::percent(served_in_time(&critical) as f64 / critical.started as f64);
-        format!("{overload} Of the high-priority requests, {in_time} are served in time.")
+    fn explain(history: &History<Backpressure>, at: Micros) -> Explanation {
+        let unavailable = || Explanation::new("These settings can’t be simulated.");
+        Outcome::at(history, at).map_or_else(unavailable, |outcome| outcome.explain())
     }
 
     fn metric(world: &Backpressure, metric: Metric) -> Option<f64> {
@@ -181,40 +153,13 @@ impl ServiceLab for Params {
     }
 }
 
-/// Says what happens to the excess load, or returns `None` if it isn't queued, rejected, or held
-/// back by credits.
-fn describe_overload(params: &Params, stats: &Stats) -> Option<String> {
-    let share = |count: u64| format::percent(count as f64 / stats.started as f64);
-    let in_time = share(served_in_time(stats));
-    let is_backed_up = stats.queued.last > u64::from(params.capacity);
-
-    if is_backed_up {
-        let queued = format_thousands(stats.queued.last);
-        Some(format!("{in_time} of requests are served within 1 s, and {queued} are still queued."))
-    } else if stats.failed() > 0 {
-        let rejected = share(stats.failed());
-        Some(format!("{in_time} of requests are served within 1 s, and {rejected} are rejected."))
-    } else if params.credits.is_some() {
-        let rate = format::number(stats.offered());
-        Some(format!("Credits hold the producer to {rate} requests per second, with no errors."))
-    } else {
-        None
-    }
-}
-
 /// Counts the responses that met the latency target.
 pub(super) fn served_in_time(stats: &Stats) -> u64 {
     let fast = stats.latency.buckets().take_while(|&(_, high, _)| high <= LATENCY_TARGET);
     fast.map(|(.., count)| count).sum()
 }
 
-fn keeps_up(world: &Backpressure) -> Result<(), Violation> {
-    let recording = world.recording();
-    let past = recording.report.series(Scope::Overall).take(recording.completed(world.now()));
-    let queued = past.last().map_or(0, |stats| stats.queued.last);
-
-    if queued <= MAX_QUEUE {
-        return Ok(());
-    }
-    violated(format!("{} requests are queued at {}", format_thousands(queued), world.now()))
+/// Counts the requests that the queue turned away, as opposed to those that a crash failed.
+pub(super) fn rejected(stats: &Stats) -> u64 {
+    stats.failed_with(Failure::QueueFull) + stats.failed_with(Failure::Shed)
 }

@@ -14,8 +14,8 @@ use hb_service_views::scene::{Instance, Stage, Stream};
 use hb_sim::{History, Micros, capitalize, cast};
 
 use self::layout::Layout;
-use self::wording::Subject;
 use super::Backpressure;
+use super::outcome::Finding;
 use super::state::State;
 use super::world::{LATENCY_TARGET, served_in_time};
 
@@ -31,8 +31,9 @@ pub fn draw(history: &History<Backpressure>, at: Micros, canvas: Canvas) -> Scen
     let Some(state) = State::read(history.last(), at.min(history.end())) else {
         return Scene::new(canvas, "These settings can’t be simulated.");
     };
+    let explanation = hb_service_views::explain(history, at);
     let mut painter = Painter {
-        scene: Scene::new(canvas, wording::description(&state)),
+        scene: Scene::new(canvas, wording::description(&explanation, &state)),
         layout: Layout::new(canvas, &state),
         state,
     };
@@ -49,7 +50,9 @@ pub fn draw(history: &History<Backpressure>, at: Micros, canvas: Canvas) -> Scen
         painter.streams();
     }
     painter.chart();
-    painter.callout();
+    if let Some(text) = &explanation.callout {
+        painter.callout(text);
+    }
     painter.scene
 }
 
@@ -57,13 +60,13 @@ pub fn draw(history: &History<Backpressure>, at: Micros, canvas: Canvas) -> Scen
 pub fn stats(history: &History<Backpressure>, at: Micros) -> Vec<Stat> {
     let totals = history.last().recording().until(Scope::Overall, at.min(history.end()));
     let in_time = served_in_time(&totals);
-    let stat = |label, count: u64, tone| {
+    let stat = |label: &str, count: u64, tone| {
         Stat::new(label, format::number(count as f64), if count > 0 { tone } else { Tone::Ink })
     };
     vec![
         stat("Served within 1 s", in_time, Tone::Green),
         stat("Served late", totals.succeeded.saturating_sub(in_time), Tone::Red),
-        stat("Rejected", totals.failed(), Tone::Red),
+        stat(&capitalize(wording::failure(&totals)), totals.failed(), Tone::Red),
     ]
 }
 
@@ -182,7 +185,8 @@ impl Painter<'_> {
         let route = self.layout.rejections();
         self.scene.add("rejections", Link::dashed_arrow(route, Tone::Red));
 
-        let text = format!("✗ {} rejected", format::number(rejected as f64));
+        let word = wording::failure(&self.state.totals);
+        let text = format!("✗ {} {word}", format::number(rejected as f64));
         let anchor = Point::new(route.point_at(1.0).x + 26.0, self.layout.rejected_y());
         self.scene.add("rejected", Pill::new(text, anchor, Tone::Red).align(Align::End));
     }
@@ -265,14 +269,17 @@ impl Painter<'_> {
         scene.add("chart", trend);
     }
 
-    fn callout(&mut self) {
-        let Some((text, subject)) = wording::explanation(&self.state) else { return };
+    fn callout(&mut self, text: &str) {
         let width = self.layout.canvas.pick(300.0, 600.0);
         let mut callout = Callout::new(text, self.layout.callout(), width);
 
         // The pointer would cross the count of rejected requests, or the credits.
         let is_clear = self.state.totals.failed() == 0 && self.state.params.credits.is_none();
-        if subject == Subject::Queue && is_clear {
+        let is_about_queue = matches!(
+            Finding::of(&self.state),
+            Some(Finding::BackedUp(_) | Finding::Slow | Finding::SpareCapacity)
+        );
+        if is_about_queue && is_clear {
             let tube = self.layout.station.queue;
             callout = callout.pointing_at(tube.below(2.0).offset(0.25 * tube.width(), 0.0));
         }

@@ -54,3 +54,16 @@ fn credits_hold_the_producer_to_the_servers_pace() {
     assert_eq!(scene.text_of("sending-rate").unwrap(), "sends 5/s");
     assert_eq!(scene.text_of("rejected"), None);
 }
+
+#[test]
+fn a_crash_is_not_called_load_shedding() {
+    let scene = small_scene("load=60%;do=7s:crash:n1,9s:restart:n1");
+    assert!(scene.text_of("rejected").unwrap().ends_with("failed"));
+    assert!(!scene.description().to_lowercase().contains("reject"));
+}
+
+#[test]
+fn a_burst_uses_no_credits() {
+    let scene = small_scene("load=5%;credits=50;burst=200");
+    assert!(!scene.text_of("credits").unwrap().starts_with('0'));
+}

@@ -1,0 +1,113 @@
+//! The words for each outcome.
+
+use hb_service_sim::Stats;
+use hb_service_views::format;
+use hb_sim::Explanation;
+use hb_sim::prose::format_thousands;
+
+use super::invariants::KEEPS_UP;
+use super::outcome::{Finding, Outcome};
+use super::params::QueueOrder;
+use super::world::{rejected, served_in_time};
+
+impl Outcome<'_> {
+    /// Words the totals so far as the headline, and the finding as the callout.
+    pub fn explain(&self) -> Explanation {
+        Explanation {
+            headline: self.headline(),
+            callout: self.finding.map(|finding| callout(finding).to_owned()),
+            violations: if self.is_violation { &[KEEPS_UP] } else { &[] },
+        }
+    }
+
+    fn headline(&self) -> String {
+        let state = &self.state;
+        let excess = self.excess();
+        if self.finding == Some(Finding::Crashed) {
+            let crash = "The server has crashed, so every request fails.";
+            return excess.map_or_else(|| crash.to_owned(), |excess| format!("{crash} {excess}"));
+        }
+
+        let latency = &state.totals.latency;
+        let Some((mean, p99)) = latency.mean().zip(latency.quantile(0.99)) else {
+            return excess.unwrap_or_else(|| "No responses have been counted yet.".to_owned());
+        };
+        let latency = format!(
+            "Mean latency is {}, and p99 is {}.",
+            format::duration(mean),
+            format::duration(p99)
+        );
+
+        match excess {
+            None => format!(
+                "{latency} The work itself normally averages {}.",
+                state.params.mean_service_time()
+            ),
+            Some(excess) if self.critical.started == 0 => format!("{excess} {latency}"),
+            Some(excess) => {
+                let in_time = share(served_in_time(&self.critical), &self.critical);
+                format!("{excess} Of the high-priority requests, {in_time} were served in time.")
+            }
+        }
+    }
+
+    /// Says what became of the requests, if any are backed up, have failed, or are held back.
+    fn excess(&self) -> Option<String> {
+        let state = &self.state;
+        let totals = &state.totals;
+        let lost = totals.failed() - rejected(totals);
+
+        let mut clauses = vec![format!(
+            "{} of requests were served within 1 s",
+            share(served_in_time(totals), totals)
+        )];
+        if rejected(totals) > 0 {
+            clauses.push(format!("{} were rejected", share(rejected(totals), totals)));
+        }
+        if lost > 0 {
+            clauses.push(format!("{} failed because of a crash", share(lost, totals)));
+        }
+        if state.is_backed_up() && totals.started > 0 {
+            clauses
+                .push(format!("{} are still queued", format_thousands(state.server.queued as u64)));
+        }
+
+        let last = clauses.pop()?;
+        if !clauses.is_empty() {
+            return Some(format!("So far, {}, and {last}.", clauses.join(", ")));
+        }
+        let rate = format::number(totals.offered());
+        (self.finding == Some(Finding::HeldBack)).then(|| {
+            format!(
+                "Credits hold the producer to {rate} requests per second so far, with no errors."
+            )
+        })
+    }
+}
+
+/// Formats a count as a share of the requests that have started.
+fn share(count: u64, requests: &Stats) -> String {
+    format::error_rate(count as f64 / requests.started.max(1) as f64)
+}
+
+const fn callout(finding: Finding) -> &'static str {
+    match finding {
+        Finding::Crashed => "The server is down, so every request fails.",
+        Finding::BackedUp(QueueOrder::Lifo) => "New requests go first, and old ones are stuck.",
+        Finding::BackedUp(QueueOrder::Priority) => {
+            "Low-priority requests wait behind all of these."
+        }
+        Finding::BackedUp(QueueOrder::Fifo | QueueOrder::Codel) => {
+            "Each new request waits behind all of these."
+        }
+        Finding::Slow => "Requests wait here while the server is slow.",
+        Finding::Shed => "Requests that wait too long are dropped.",
+        Finding::RejectedByPriority => "A full queue rejects low-priority requests first.",
+        Finding::Rejected { is_wait_short: true } => "Rejecting the excess keeps the wait short.",
+        Finding::Rejected { is_wait_short: false } => "A full queue rejects the excess.",
+        Finding::HeldBack => {
+            "Each request needs a credit, so the producer can’t outrun the server."
+        }
+        Finding::SpareCapacity => "With spare capacity, the queue keeps emptying.",
+    }
+}

@@ -1,0 +1,93 @@
+//! What has become of the excess load by one moment, and why.
+
+use hb_service_sim::{Failure, Scope, Stats};
+use hb_sim::{History, Micros};
+
+use super::invariants::{KEEPS_UP, MAX_QUEUE};
+use super::params::QueueOrder;
+use super::state::State;
+use super::world::{Backpressure, CRITICAL, LATENCY_TARGET};
+
+/// What has happened by one moment.
+pub(super) struct Outcome<'a> {
+    pub state: State<'a>,
+    /// The high-priority requests so far.
+    pub critical: Stats,
+    pub finding: Option<Finding>,
+    /// Whether the queue is so long now that it violates [`KEEPS_UP`].
+    pub is_violation: bool,
+}
+
+/// What the queue and the recent requests show.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Finding {
+    Crashed,
+    /// Over a second of work is queued, in this order.
+    BackedUp(QueueOrder),
+    /// Over a second of work is queued at a slow server.
+    Slow,
+    /// The queue has dropped requests for waiting too long.
+    Shed,
+    /// A full priority queue has rejected requests, while high-priority ones were arriving.
+    RejectedByPriority,
+    /// A full queue has rejected requests.
+    Rejected {
+        is_wait_short: bool,
+    },
+    /// The producer has run out of credits.
+    HeldBack,
+    /// The server can handle the load, and has had idle workers.
+    SpareCapacity,
+}
+
+impl<'a> Outcome<'a> {
+    /// Reads the run up to `at`. Returns `None` if it couldn't be simulated.
+    pub fn at(history: &'a History<Backpressure>, at: Micros) -> Option<Self> {
+        let state = State::read(history.last(), at)?;
+        Some(Self {
+            critical: history.last().recording().until(CRITICAL, at),
+            finding: Finding::of(&state),
+            is_violation: state.server.queued as u64 > MAX_QUEUE
+                && history.is_violated(KEEPS_UP, at),
+            state,
+        })
+    }
+}
+
+impl Finding {
+    /// Finds why the queue is as it is, if the recording shows that.
+    pub fn of(state: &State<'_>) -> Option<Self> {
+        let has_failed =
+            |failure| state.recent.sum(Scope::Overall, |stats| stats.failed_with(failure)) > 0;
+        let order = match state.params.order {
+            QueueOrder::Priority if state.params.critical == 0 => QueueOrder::Fifo,
+            order => order,
+        };
+
+        if state.server.fault().is_some() {
+            Some(Self::Crashed)
+        } else if state.is_backed_up() && state.server.condition().is_some() {
+            Some(Self::Slow)
+        } else if state.is_backed_up() {
+            Some(Self::BackedUp(order))
+        } else if has_failed(Failure::Shed) {
+            Some(Self::Shed)
+        } else if has_failed(Failure::QueueFull) && order == QueueOrder::Priority {
+            Some(Self::RejectedByPriority)
+        } else if has_failed(Failure::QueueFull) {
+            let is_wait_short = state.latency.is_some_and(|latency| latency < LATENCY_TARGET);
+            Some(Self::Rejected { is_wait_short })
+        } else if state.is_held_back {
+            Some(Self::HeldBack)
+        } else {
+            has_spare_capacity(state).then_some(Self::SpareCapacity)
+        }
+    }
+}
+
+fn has_spare_capacity(state: &State<'_>) -> bool {
+    let workers = f64::from(state.params.workers);
+    let mut intervals = state.recent.series(Scope::Component(state.server.node.component));
+    state.params.total_rate() < state.service_rate()
+        && intervals.any(|stats| stats.succeeded > 0 && stats.average(stats.busy) < workers)
+}
