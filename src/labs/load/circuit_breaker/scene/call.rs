@@ -46,8 +46,10 @@ pub(super) fn draw(
         arrow(scene, &key, route, caller);
     }
     if let Some(limits) = caller.call.as_ref().and_then(wording::limits) {
+        // Above a breaker, it can move left without taking the other breaker's room.
         let corner = Point::new(to.right, anchor.y);
-        let labels = [Label::note(&limits, anchor), Label::note(&limits, corner).align(Align::End)];
+        let shifted = caller.breaker.map(|_| Label::note(&limits, corner).align(Align::End));
+        let labels = [Label::note(limits, anchor)].into_iter().chain(shifted);
         scene.add_first_that_fits(format!("{key}/limits"), labels);
     }
 
