@@ -1,7 +1,7 @@
 //! Validates the cost of `two-phase-commit` and its behavior under crashes and partitions.
 
 use hb_labs::two_phase_commit::{
-    COORDINATOR, LAB, LockState, Message, Outcome, TwoPhaseCommit, locks, report,
+    COORDINATOR, Decision, LAB, LockState, Message, TwoPhaseCommit, locks, report,
 };
 use hb_sim::model_check::{CheckStatus, DynModelChecker as _, Limits};
 use hb_sim::protocol::{Cluster, NodeId, Protocol, Status};
@@ -129,7 +129,7 @@ fn coordinator_crash_blocks_until_the_decision_is_sent() {
     let history = CommitHistory::simulate(&base);
     let is_decision_sent = |at: Micros| {
         let world = history.world_at(at);
-        let is_commit = |message: &Message| *message == Message::Decide(Outcome::Commit);
+        let is_commit = |message: &Message| *message == Message::Decide(Decision::Commit);
         let in_flight = world.in_flight().any(|(_, envelope)| is_commit(&envelope.message));
         in_flight || report::outcome(&world) != report::GlobalOutcome::Undecided
     };

@@ -1,7 +1,7 @@
 //! The coordinator, which collects votes, decides, and announces the outcome (Gray 1978; Mohan,
 //! Lindsay and Obermarck 1986, sections 2 to 4). Its durable log record is the decision.
 
-use super::node::{Message, Node, Outcome, Timer, TxnState};
+use super::node::{Decision, Message, Node, Timer, TxnState};
 use super::note::{NoteKind, Reason};
 use super::params::Variant;
 use super::protocol::{Ctx, SLACK, TwoPhaseCommit};
@@ -63,7 +63,7 @@ impl TwoPhaseCommit {
 
         node.peer_states.insert(from, vote);
         if vote == TxnState::Aborted {
-            return self.decide(node, Outcome::Abort, Reason::VotedNo, ctx);
+            return self.decide(node, Decision::Abort, Reason::VotedNo, ctx);
         }
         let missing = self.awaiting_vote(node);
         if !missing.is_empty() {
@@ -81,7 +81,7 @@ impl TwoPhaseCommit {
         if self.0.is_three_phase() {
             self.broadcast_pre_commit(node, ctx)
         } else {
-            self.decide(node, Outcome::Commit, Reason::AllYes, ctx)
+            self.decide(node, Decision::Commit, Reason::AllYes, ctx)
         }
     }
 
@@ -89,7 +89,7 @@ impl TwoPhaseCommit {
     pub(super) fn decide(
         &self,
         node: &mut Node,
-        outcome: Outcome,
+        outcome: Decision,
         reason: Reason,
         ctx: Ctx<'_, '_>,
     ) -> NoteKind {
@@ -117,7 +117,7 @@ impl TwoPhaseCommit {
     fn announce(
         &self,
         node: &Node,
-        outcome: Outcome,
+        outcome: Decision,
         reason: Reason,
         ctx: Ctx<'_, '_>,
     ) -> NoteKind {
@@ -149,7 +149,7 @@ impl TwoPhaseCommit {
             if !missing.is_empty() {
                 return NoteKind::Awaiting(missing);
             }
-            return self.decide(node, Outcome::Commit, Reason::AllPreCommitted, ctx);
+            return self.decide(node, Decision::Commit, Reason::AllPreCommitted, ctx);
         }
 
         let Some(outcome) = node.outcome() else {
@@ -214,7 +214,7 @@ impl TwoPhaseCommit {
             None if node.state == TxnState::PreCommitted => self.on_pre_commit_timeout(node, ctx),
             None => {
                 let missing = self.awaiting_vote(node);
-                self.decide(node, Outcome::Abort, Reason::NoVote(missing), ctx)
+                self.decide(node, Decision::Abort, Reason::NoVote(missing), ctx)
             }
         }
     }
@@ -222,17 +222,17 @@ impl TwoPhaseCommit {
     /// Recovers the coordinator from its log after a restart.
     pub(super) fn recover_coordinator(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> NoteKind {
         match (node.state, self.0.variant) {
-            (TxnState::Committed, _) => self.announce(node, Outcome::Commit, Reason::Log, ctx),
+            (TxnState::Committed, _) => self.announce(node, Decision::Commit, Reason::Log, ctx),
             (TxnState::Aborted, Variant::Basic) => {
-                self.announce(node, Outcome::Abort, Reason::Log, ctx)
+                self.announce(node, Decision::Abort, Reason::Log, ctx)
             }
             // The abort record was not forced, so only the participant list is guaranteed to be
             // durable.
             (TxnState::Aborted, Variant::PresumedCommit) => {
-                self.announce(node, Outcome::Abort, Reason::OnlyCollecting, ctx)
+                self.announce(node, Decision::Abort, Reason::OnlyCollecting, ctx)
             }
             (TxnState::Collecting, _) => {
-                self.decide(node, Outcome::Abort, Reason::OnlyCollecting, ctx)
+                self.decide(node, Decision::Abort, Reason::OnlyCollecting, ctx)
             }
             // The participants may have decided without the coordinator.
             (TxnState::Working | TxnState::PreCommitted, Variant::ThreePhase) => {
@@ -270,7 +270,7 @@ impl TwoPhaseCommit {
         let unresponsive = self.not_pre_committed(node);
         let reachable = self.0.node_count() - unresponsive.len();
         if self.0.has_quorum(reachable) {
-            return self.decide(node, Outcome::Commit, Reason::Crashed(unresponsive), ctx);
+            return self.decide(node, Decision::Commit, Reason::Crashed(unresponsive), ctx);
         }
 
         for database in unresponsive {

@@ -1,7 +1,7 @@
 //! In-doubt handling for a participant that voted yes and has not learned the outcome. It asks any
 //! node that might know, and blocks only if no reachable node does.
 
-use super::node::{COORDINATOR, Message, Node, Outcome, Timer, TxnState};
+use super::node::{COORDINATOR, Decision, Message, Node, Timer, TxnState};
 use super::note::{NoteKind, Reason};
 use super::params::InDoubtPolicy;
 use super::protocol::{Ctx, SLACK, TwoPhaseCommit};
@@ -91,7 +91,7 @@ impl TwoPhaseCommit {
     pub(super) fn resolve_manually(
         &self,
         node: &mut Node,
-        outcome: Outcome,
+        outcome: Decision,
         ctx: Ctx<'_, '_>,
     ) -> NoteKind {
         // Only an in-doubt participant can be resolved heuristically.

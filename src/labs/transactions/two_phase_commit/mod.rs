@@ -25,6 +25,6 @@ pub mod view;
 
 pub use declaration::LAB;
 use declaration::Metric;
-pub use node::{COORDINATOR, LockState, Message, Outcome};
+pub use node::{COORDINATOR, Decision, LockState, Message};
 use params::Params;
 pub use protocol::TwoPhaseCommit;

@@ -12,14 +12,14 @@ pub const COORDINATOR: NodeId = 1;
 
 /// The outcome of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub enum Outcome {
+pub enum Decision {
     /// Every database keeps its changes.
     Commit,
     /// Every database rolls back its changes.
     Abort,
 }
 
-impl Outcome {
+impl Decision {
     /// Returns the outcome's name as used in messages.
     pub const fn label(self) -> &'static str {
         match self {
@@ -50,10 +50,10 @@ pub enum TxnState {
 
 impl TxnState {
     /// Returns the outcome if this state is final.
-    pub const fn outcome(self) -> Option<Outcome> {
+    pub const fn outcome(self) -> Option<Decision> {
         match self {
-            Self::Committed => Some(Outcome::Commit),
-            Self::Aborted => Some(Outcome::Abort),
+            Self::Committed => Some(Decision::Commit),
+            Self::Aborted => Some(Decision::Abort),
             _ => None,
         }
     }
@@ -77,11 +77,11 @@ impl TxnState {
     }
 }
 
-impl From<Outcome> for TxnState {
-    fn from(outcome: Outcome) -> Self {
+impl From<Decision> for TxnState {
+    fn from(outcome: Decision) -> Self {
         match outcome {
-            Outcome::Commit => Self::Committed,
-            Outcome::Abort => Self::Aborted,
+            Decision::Commit => Self::Committed,
+            Decision::Abort => Self::Aborted,
         }
     }
 }
@@ -129,7 +129,7 @@ impl Node {
     }
 
     /// Returns the outcome known to this node, even if it is not yet flushed.
-    pub fn outcome(&self) -> Option<Outcome> {
+    pub fn outcome(&self) -> Option<Decision> {
         self.pending_write.unwrap_or(self.state).outcome()
     }
 
@@ -182,7 +182,7 @@ pub enum Message {
     /// A notice that every vote was yes (3PC).
     PreCommit,
     /// The transaction's outcome.
-    Decide(Outcome),
+    Decide(Decision),
     /// An acknowledgment carrying the sender's new state.
     Ack(TxnState),
     /// An in-doubt node's inquiry about the outcome.

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::node::{COORDINATOR, LockState, Node, Outcome, TxnState};
+use super::node::{COORDINATOR, Decision, LockState, Node, TxnState};
 use super::params::Params;
 use hb_sim::protocol::NodeId;
 
@@ -27,11 +27,11 @@ pub enum NoteKind {
     /// The coordinator is still waiting for these nodes.
     Awaiting(Vec<NodeId>),
     /// A vote arrived after the decision.
-    LateVote(Outcome),
+    LateVote(Decision),
     /// Every participant was read-only.
     NothingToCommit,
     /// The coordinator sent the outcome to these nodes.
-    DecisionSent(Outcome, Reason, Vec<NodeId>),
+    DecisionSent(Decision, Reason, Vec<NodeId>),
     /// Every participant acknowledged, so the coordinator can forget the transaction.
     AllAcked,
     /// Every participant finished, but these reached the opposite outcome.
@@ -67,11 +67,11 @@ pub enum NoteKind {
     /// The participant is now pre-committed.
     PreCommitted,
     /// The transaction finished on this node.
-    Finished(Outcome, Reason),
+    Finished(Decision, Reason),
     /// The backup coordinator finished the transaction and notified these nodes.
-    FinishedAsBackup(Outcome, Reason, Vec<NodeId>),
+    FinishedAsBackup(Decision, Reason, Vec<NodeId>),
     /// The node received the opposite of the outcome it already applied.
-    ConflictingOutcome(Outcome),
+    ConflictingOutcome(Decision),
     /// The recovering participant found a final state in its log.
     RecoveredOutcome(TxnState),
     /// The recovering participant's log shows only that it voted yes.
@@ -90,7 +90,7 @@ pub enum NoteKind {
     /// The responder is pre-committed (3PC).
     PeerPreCommitted,
     /// The coordinator adopted the decision that the participants made without it.
-    DecisionAdopted(Outcome),
+    DecisionAdopted(Decision),
     /// No reachable node knows the outcome. These nodes responded.
     Blocked(Vec<NodeId>),
     /// The node was down and must learn the outcome from one that stayed up.
@@ -246,10 +246,10 @@ impl Note {
                 outcome_verb(*outcome),
                 names(peers)
             ),
-            NoteKind::ConflictingOutcome(Outcome::Commit) => {
+            NoteKind::ConflictingOutcome(Decision::Commit) => {
                 "has already committed and can’t roll back".to_owned()
             }
-            NoteKind::ConflictingOutcome(Outcome::Abort) => {
+            NoteKind::ConflictingOutcome(Decision::Abort) => {
                 "has already rolled back and can’t commit".to_owned()
             }
 
@@ -390,26 +390,26 @@ fn reason_prefix(reason: &Reason, params: &Params) -> String {
     }
 }
 
-fn outcome_verb(outcome: Outcome) -> &'static str {
+fn outcome_verb(outcome: Decision) -> &'static str {
     match outcome {
-        Outcome::Commit => "commits",
-        Outcome::Abort => "rolls back",
+        Decision::Commit => "commits",
+        Decision::Abort => "rolls back",
     }
 }
 
 /// Describes the coordinator announcing the outcome.
 fn describe_announcement(
-    outcome: Outcome,
+    outcome: Decision,
     reason: &Reason,
     peers: &[NodeId],
     params: &Params,
 ) -> String {
     let word = outcome.label();
     let prefix = match (reason, outcome) {
-        (Reason::Flushed, Outcome::Commit) => {
+        (Reason::Flushed, Decision::Commit) => {
             "has flushed “commit”, which commits the order: ".to_owned()
         }
-        (Reason::Flushed, Outcome::Abort) => "has flushed “abort”: ".to_owned(),
+        (Reason::Flushed, Decision::Abort) => "has flushed “abort”: ".to_owned(),
         (Reason::Log, _) => format!("its log says “{word}”: "),
         (Reason::OnlyCollecting, _) => {
             "its log has a participant list but no decision, so the order is aborted: ".to_owned()

@@ -1,6 +1,6 @@
 //! The lab's typed parameters.
 
-use super::node::{COORDINATOR, Outcome};
+use super::node::{COORDINATOR, Decision};
 use hb_sim::protocol::{NodeId, network};
 use hb_sim::{Config, Micros, Parameter, choices, join_names, parameters};
 
@@ -42,25 +42,25 @@ choices! {
 
 impl Variant {
     /// Returns whether a participant flushes this outcome before acting on it.
-    pub const fn participant_forces(self, outcome: Outcome) -> bool {
+    pub const fn participant_forces(self, outcome: Decision) -> bool {
         match outcome {
-            Outcome::Commit => !matches!(self, Self::PresumedCommit),
-            Outcome::Abort => matches!(self, Self::Basic | Self::PresumedCommit),
+            Decision::Commit => !matches!(self, Self::PresumedCommit),
+            Decision::Abort => matches!(self, Self::Basic | Self::PresumedCommit),
         }
     }
 
     /// Returns whether the coordinator flushes this outcome before announcing it.
-    pub const fn coordinator_forces(self, outcome: Outcome) -> bool {
-        matches!(outcome, Outcome::Commit) || matches!(self, Self::Basic)
+    pub const fn coordinator_forces(self, outcome: Decision) -> bool {
+        matches!(outcome, Decision::Commit) || matches!(self, Self::Basic)
     }
 
     /// Returns whether participants acknowledge this outcome, which lets the coordinator forget the
     /// transaction.
-    pub const fn acknowledges(self, outcome: Outcome) -> bool {
+    pub const fn acknowledges(self, outcome: Decision) -> bool {
         match self {
             Self::Basic => true,
-            Self::PresumedAbort => matches!(outcome, Outcome::Commit),
-            Self::PresumedCommit => matches!(outcome, Outcome::Abort),
+            Self::PresumedAbort => matches!(outcome, Decision::Commit),
+            Self::PresumedCommit => matches!(outcome, Decision::Abort),
             Self::ThreePhase => false,
         }
     }
@@ -75,7 +75,7 @@ pub enum InDoubtPolicy {
     /// Asks only the coordinator.
     AskCoordinator,
     /// Decides unilaterally, which violates the protocol.
-    Heuristic(Outcome),
+    Heuristic(Decision),
 }
 
 /// A crash scheduled by the parameters.
@@ -152,8 +152,8 @@ impl Params {
             timeout: config.get(TIMEOUT),
             in_doubt_policy: match config.get(IN_DOUBT_POLICY) {
                 InDoubtAction::AskCoordinator => InDoubtPolicy::AskCoordinator,
-                InDoubtAction::Abort => InDoubtPolicy::Heuristic(Outcome::Abort),
-                InDoubtAction::Commit => InDoubtPolicy::Heuristic(Outcome::Commit),
+                InDoubtAction::Abort => InDoubtPolicy::Heuristic(Decision::Abort),
+                InDoubtAction::Commit => InDoubtPolicy::Heuristic(Decision::Commit),
                 InDoubtAction::AskAll => InDoubtPolicy::AskAll,
             },
             require_majority: config.get(MAJORITY),

@@ -3,7 +3,7 @@
 
 use std::mem;
 
-use super::node::{COORDINATOR, Message, Node, Outcome, Timer, TxnState};
+use super::node::{COORDINATOR, Decision, Message, Node, Timer, TxnState};
 use super::note::{NoteKind, Reason};
 use super::protocol::{Ctx, SLACK, TwoPhaseCommit};
 use hb_sim::Micros;
@@ -18,7 +18,7 @@ impl TwoPhaseCommit {
 
     /// Handles the coordinator's request for a vote.
     pub(super) fn on_prepare(&self, node: &mut Node, ctx: Ctx<'_, '_>) -> NoteKind {
-        if node.outcome() == Some(Outcome::Abort) {
+        if node.outcome() == Some(Decision::Abort) {
             ctx.send(COORDINATOR, Message::Vote(TxnState::Aborted));
             return NoteKind::UnknownTransaction;
         }
@@ -27,7 +27,7 @@ impl TwoPhaseCommit {
         }
 
         if self.0.no_voter == Some(node.id) {
-            let forced = self.0.variant.participant_forces(Outcome::Abort);
+            let forced = self.0.variant.participant_forces(Decision::Abort);
             return self.write_record(node, TxnState::Aborted, forced, Reason::CannotCommit, ctx);
         }
         if self.0.is_read_only(node.id) {
@@ -70,7 +70,7 @@ impl TwoPhaseCommit {
     fn finish(
         &self,
         node: &mut Node,
-        outcome: Outcome,
+        outcome: Decision,
         reason: Reason,
         ctx: Ctx<'_, '_>,
     ) -> NoteKind {
@@ -101,7 +101,7 @@ impl TwoPhaseCommit {
     pub(super) fn learn_outcome(
         &self,
         node: &mut Node,
-        outcome: Outcome,
+        outcome: Decision,
         reason: Reason,
         ctx: Ctx<'_, '_>,
     ) -> NoteKind {

@@ -1,7 +1,7 @@
 //! The `Protocol` implementation for two-phase commit: its nodes and event dispatch.
 
 use super::declaration::{COMMIT_ACTION, LAB, ROLL_BACK_ACTION, VOTE_NO_ACTION};
-use super::node::{COORDINATOR, Message, Node, Outcome, Timer, TxnState};
+use super::node::{COORDINATOR, Decision, Message, Node, Timer, TxnState};
 use super::note::{Note, NoteKind, Reason};
 use super::params::Params;
 use super::{Metric, invariants, report};
@@ -187,8 +187,8 @@ impl Protocol for TwoPhaseCommit {
     fn on_action(&self, node: &mut Node, action: &Action, ctx: &mut Context<'_, Self>) {
         let kind = match action.kind {
             VOTE_NO_ACTION => self.vote_no(node, ctx),
-            COMMIT_ACTION => self.resolve_manually(node, Outcome::Commit, ctx),
-            ROLL_BACK_ACTION => self.resolve_manually(node, Outcome::Abort, ctx),
+            COMMIT_ACTION => self.resolve_manually(node, Decision::Commit, ctx),
+            ROLL_BACK_ACTION => self.resolve_manually(node, Decision::Abort, ctx),
             // The lab declares no other action.
             _ => return,
         };

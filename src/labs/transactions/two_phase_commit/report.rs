@@ -3,7 +3,7 @@
 use super::Metric;
 use super::invariants::{ATOMICITY, NON_BLOCKING};
 use super::locks::{LockTimeline, coordinator_timeline, timelines};
-use super::node::{COORDINATOR, LockState, Node, Outcome, TxnState};
+use super::node::{COORDINATOR, Decision, LockState, Node, TxnState};
 use super::protocol::TwoPhaseCommit;
 use hb_sim::protocol::{Cluster, EventKind, NodeId, Status};
 use hb_sim::{History, capitalize, choices};
@@ -40,7 +40,7 @@ choices! {
 /// Returns the outcome across all nodes.
 pub fn outcome(world: &Cluster<TwoPhaseCommit>) -> GlobalOutcome {
     let any = |target| world.states().any(|node| node.state.outcome() == Some(target));
-    match (any(Outcome::Commit), any(Outcome::Abort)) {
+    match (any(Decision::Commit), any(Decision::Abort)) {
         (false, false) => GlobalOutcome::Undecided,
         (true, false) => GlobalOutcome::Committed,
         (false, true) => GlobalOutcome::Aborted,
@@ -130,8 +130,8 @@ pub fn summarize(world: &Cluster<TwoPhaseCommit>) -> String {
         world.states().any(|node| node.pending_write.and_then(TxnState::outcome).is_some());
 
     match final_outcome(world) {
-        Some(Outcome::Commit) => "Committed everywhere, and all locks are released.".to_owned(),
-        Some(Outcome::Abort) => "Rolled back everywhere, and all locks are released.".to_owned(),
+        Some(Decision::Commit) => "Committed everywhere, and all locks are released.".to_owned(),
+        Some(Decision::Abort) => "Rolled back everywhere, and all locks are released.".to_owned(),
         None if !working.is_empty() => {
             format!("{} can still vote no.", capitalize(&params.names(&working)))
         }
@@ -141,7 +141,7 @@ pub fn summarize(world: &Cluster<TwoPhaseCommit>) -> String {
 }
 
 /// Returns the outcome if every database has finished and no two nodes disagree.
-fn final_outcome(world: &Cluster<TwoPhaseCommit>) -> Option<Outcome> {
+fn final_outcome(world: &Cluster<TwoPhaseCommit>) -> Option<Decision> {
     let is_open = |node: &Node| {
         node.id != COORDINATOR && node.state.outcome().is_none() && node.state != TxnState::ReadOnly
     };
@@ -150,8 +150,8 @@ fn final_outcome(world: &Cluster<TwoPhaseCommit>) -> Option<Outcome> {
     }
 
     match outcome(world) {
-        GlobalOutcome::Committed => Some(Outcome::Commit),
-        GlobalOutcome::Aborted => Some(Outcome::Abort),
+        GlobalOutcome::Committed => Some(Decision::Commit),
+        GlobalOutcome::Aborted => Some(Decision::Abort),
         GlobalOutcome::Undecided | GlobalOutcome::Split => None,
     }
 }
@@ -196,7 +196,7 @@ pub(super) fn summarize_at(history: &History<Cluster<TwoPhaseCommit>>, at: Micro
 fn describe_past_blocking(
     history: &History<Cluster<TwoPhaseCommit>>,
     at: Micros,
-    outcome: Outcome,
+    outcome: Decision,
 ) -> String {
     let outages = coordinator_timeline(history).intervals;
     let reason = if outages.iter().any(|outage| outage.from <= at) {
@@ -206,8 +206,8 @@ fn describe_past_blocking(
     };
 
     let verb = match outcome {
-        Outcome::Commit => "committed",
-        Outcome::Abort => "rolled back",
+        Decision::Commit => "committed",
+        Decision::Abort => "rolled back",
     };
     let duration = longest_lock_ms(&timelines(history), at);
     format!("All nodes {verb}. Rows were locked for {duration} ms because {reason}.")

@@ -4,7 +4,7 @@
 //! It assumes timely delivery between all live nodes, so that silence implies a crash. A node that
 //! was down may have missed messages and is excluded until the transaction finishes.
 
-use super::node::{Message, Node, Outcome, Timer, TxnState};
+use super::node::{Decision, Message, Node, Timer, TxnState};
 use super::note::{NoteKind, Reason};
 use super::protocol::{Ctx, SLACK, TwoPhaseCommit};
 use hb_sim::protocol::NodeId;
@@ -106,7 +106,7 @@ impl TwoPhaseCommit {
         if !is_any_pre_committed {
             // The coordinator commits only after every live node is pre-committed, so it cannot
             // have committed.
-            let forced = self.0.variant.participant_forces(Outcome::Abort);
+            let forced = self.0.variant.participant_forces(Decision::Abort);
             let reason = Reason::NonePreCommitted(unresponsive);
             return self.write_record(node, TxnState::Aborted, forced, reason, ctx);
         }

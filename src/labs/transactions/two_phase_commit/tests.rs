@@ -8,17 +8,17 @@ use hb_sim::{History, Micros};
 
 type CommitHistory = History<Cluster<TwoPhaseCommit>>;
 
-const COMMIT: Option<Outcome> = Some(Outcome::Commit);
-const ABORT: Option<Outcome> = Some(Outcome::Abort);
+const COMMIT: Option<Decision> = Some(Decision::Commit);
+const ABORT: Option<Decision> = Some(Decision::Abort);
 /// The outcome of a node that never decides.
-const OPEN: Option<Outcome> = None;
+const OPEN: Option<Decision> = None;
 
 hb_test_support::lab_helpers!(Cluster<TwoPhaseCommit>);
 
 /// Returns each node's decision time and outcome, coordinator first, or `None` if it never decides.
-fn decisions(history: &CommitHistory) -> Vec<Option<(i64, Outcome)>> {
+fn decisions(history: &CommitHistory) -> Vec<Option<(i64, Decision)>> {
     let count = history.start().members().len();
-    let mut result: Vec<Option<(i64, Outcome)>> = vec![None; count];
+    let mut result: Vec<Option<(i64, Decision)>> = vec![None; count];
 
     for entry in history.entries() {
         let world = history.world_at(entry.at);
@@ -31,9 +31,9 @@ fn decisions(history: &CommitHistory) -> Vec<Option<(i64, Outcome)>> {
 }
 
 /// Asserts each node's outcome, whenever it was decided.
-fn check_outcomes(run: &str, expected: [Option<Outcome>; 4]) {
+fn check_outcomes(run: &str, expected: [Option<Decision>; 4]) {
     let history = simulate(run);
-    let outcomes: Vec<Option<Outcome>> = decisions(&history)
+    let outcomes: Vec<Option<Decision>> = decisions(&history)
         .into_iter()
         .map(|decision| decision.map(|(_, outcome)| outcome))
         .collect();
@@ -41,7 +41,7 @@ fn check_outcomes(run: &str, expected: [Option<Outcome>; 4]) {
 }
 
 /// Asserts each node's decision time and outcome.
-fn check(run: &str, expected: [(i64, Option<Outcome>); 4]) {
+fn check(run: &str, expected: [(i64, Option<Decision>); 4]) {
     let expected = expected.map(|(millis, outcome)| Some(millis).zip(outcome));
     let history = simulate(run);
     assert_eq!(decisions(&history), expected, "{run}\n{}", history.transcript());

@@ -19,7 +19,7 @@ use self::layout::Layout;
 use self::moment::{Database, Moment, Stage};
 use super::node::TxnState;
 use super::report::{self, GlobalOutcome};
-use super::{COORDINATOR, Outcome, TwoPhaseCommit, locks};
+use super::{COORDINATOR, Decision, TwoPhaseCommit, locks};
 
 /// The color of the coordinator and its requests.
 const COORDINATION: Tone = Tone::Blue;
@@ -156,8 +156,8 @@ const fn sign(database: &Database) -> Option<Sign> {
     }
 
     match database.stage {
-        Stage::Finished(Outcome::Commit) => Some(Sign::Check),
-        Stage::Finished(Outcome::Abort) => Some(Sign::Cross),
+        Stage::Finished(Decision::Commit) => Some(Sign::Check),
+        Stage::Finished(Decision::Abort) => Some(Sign::Cross),
         _ => None,
     }
 }

@@ -6,7 +6,7 @@ use hb_sim::{History, Micros};
 use crate::two_phase_commit::node::{Node, TxnState};
 use crate::two_phase_commit::note::{NoteKind, Reason};
 use crate::two_phase_commit::params::FIRST_DATABASE;
-use crate::two_phase_commit::{COORDINATOR, LockState, Message, Outcome, Params, TwoPhaseCommit};
+use crate::two_phase_commit::{COORDINATOR, Decision, LockState, Message, Params, TwoPhaseCommit};
 
 /// How far a database has come with the order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,9 +24,9 @@ pub enum Stage {
     /// It has asked for the outcome, and no node that it can reach knows.
     Blocked,
     /// It's writing the outcome to its log.
-    Finishing(Outcome),
+    Finishing(Decision),
     /// It has applied the outcome, and released its row.
-    Finished(Outcome),
+    Finished(Decision),
     /// It changed nothing, and has left the protocol.
     ReadOnly,
 }
@@ -61,11 +61,11 @@ pub struct Past {
     /// The latest exchange with the coordinator.
     pub exchange: Option<Exchange>,
     /// The other database that it learned the outcome from, and that outcome.
-    pub informant: Option<(NodeId, Outcome)>,
+    pub informant: Option<(NodeId, Decision)>,
     /// The databases that didn't know the outcome when it last asked.
     pub asked_in_vain: Vec<NodeId>,
     /// The outcome that a timeout or an operator chose for it.
-    pub guess: Option<Outcome>,
+    pub guess: Option<Decision>,
     /// Whether it decided the outcome in the coordinator's place (3PC).
     pub took_over: bool,
     pub voted_no: bool,
@@ -126,9 +126,9 @@ impl Moment {
     }
 
     /// Returns the decision in the coordinator's log. A crash loses one that wasn't forced.
-    pub fn logged_decision(&self) -> Option<Outcome> {
+    pub fn logged_decision(&self) -> Option<Decision> {
         let has_crashed = self.is_coordinator_down() || self.coordinator.was_down;
-        let survives = |outcome: &Outcome| self.params().variant.coordinator_forces(*outcome);
+        let survives = |outcome: &Decision| self.params().variant.coordinator_forces(*outcome);
         self.coordinator.state.outcome().filter(|outcome| !has_crashed || survives(outcome))
     }
 
@@ -144,7 +144,7 @@ impl Moment {
         let Stage::Finished(outcome) = database.stage else { return false };
         match self.coordinator.state.outcome() {
             Some(decision) => outcome != decision,
-            None => outcome == Outcome::Abort && self.any_at(Stage::Finished(Outcome::Commit)),
+            None => outcome == Decision::Abort && self.any_at(Stage::Finished(Decision::Commit)),
         }
     }
 

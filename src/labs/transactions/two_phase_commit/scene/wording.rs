@@ -9,7 +9,7 @@ use super::{ABORT, COMMIT, COORDINATION, LOCKED};
 use crate::two_phase_commit::node::TxnState;
 use crate::two_phase_commit::params::FIRST_DATABASE;
 use crate::two_phase_commit::report::{self, GlobalOutcome};
-use crate::two_phase_commit::{COORDINATOR, Message, Outcome};
+use crate::two_phase_commit::{COORDINATOR, Decision, Message};
 
 /// What committing and rolling back mean in each database, in the order of their IDs.
 const EFFECTS: [(&str, &str); 5] = [
@@ -26,10 +26,10 @@ pub fn name(moment: &Moment, node: NodeId) -> String {
 }
 
 /// Returns the color of an outcome.
-pub const fn outcome_tone(outcome: Outcome) -> Tone {
+pub const fn outcome_tone(outcome: Decision) -> Tone {
     match outcome {
-        Outcome::Commit => COMMIT,
-        Outcome::Abort => ABORT,
+        Decision::Commit => COMMIT,
+        Decision::Abort => ABORT,
     }
 }
 
@@ -83,12 +83,12 @@ pub fn status(moment: &Moment, database: &Database) -> ([&'static str; 2], Tone)
         Stage::PreCommitted => (["pre-committed", "in doubt"], LOCKED),
         Stage::TakingOver => (["taking over", "leading"], COORDINATION),
         Stage::Blocked => (["✗ blocked", "blocked"], Tone::Red),
-        Stage::Finishing(Outcome::Commit) => (["committing", "saving"], COMMIT),
-        Stage::Finishing(Outcome::Abort) => (["rolling back", "undoing"], ABORT),
-        Stage::Finished(Outcome::Commit) if dissents => (["✗ committed", "committed"], Tone::Red),
-        Stage::Finished(Outcome::Abort) if dissents => (["✗ rolled back", "aborted"], Tone::Red),
-        Stage::Finished(Outcome::Commit) => (["✓ committed", "committed"], COMMIT),
-        Stage::Finished(Outcome::Abort) => (["rolled back", "aborted"], ABORT),
+        Stage::Finishing(Decision::Commit) => (["committing", "saving"], COMMIT),
+        Stage::Finishing(Decision::Abort) => (["rolling back", "undoing"], ABORT),
+        Stage::Finished(Decision::Commit) if dissents => (["✗ committed", "committed"], Tone::Red),
+        Stage::Finished(Decision::Abort) if dissents => (["✗ rolled back", "aborted"], Tone::Red),
+        Stage::Finished(Decision::Commit) => (["✓ committed", "committed"], COMMIT),
+        Stage::Finished(Decision::Abort) => (["rolled back", "aborted"], ABORT),
         Stage::ReadOnly => (["read-only", "read-only"], Tone::Gray),
     }
 }
@@ -97,8 +97,8 @@ pub fn status(moment: &Moment, database: &Database) -> ([&'static str; 2], Tone)
 pub fn effect(database: &Database) -> Option<&'static str> {
     let (kept, undone) = EFFECTS.get(usize::from(database.id.checked_sub(FIRST_DATABASE)?))?;
     match database.stage {
-        Stage::Finished(Outcome::Commit) => Some(kept),
-        Stage::Finished(Outcome::Abort) => Some(undone),
+        Stage::Finished(Decision::Commit) => Some(kept),
+        Stage::Finished(Decision::Abort) => Some(undone),
         _ => database.is_locked.then_some("row locked"),
     }
 }
@@ -117,7 +117,7 @@ pub fn callout(moment: &Moment) -> String {
 /// Explains why some nodes committed and others rolled back.
 fn why_split(moment: &Moment) -> String {
     let dissenters = moment.databases.iter().filter(|database| moment.dissents(database));
-    let guessers: Vec<(NodeId, Outcome)> =
+    let guessers: Vec<(NodeId, Decision)> =
         dissenters.filter_map(|database| Some((database.id, database.past.guess?))).collect();
 
     let (who, guess) = match guessers[..] {
@@ -189,8 +189,8 @@ fn why_decided(moment: &Moment) -> Option<String> {
     let has_restarted = moment.coordinator.was_down && !moment.is_coordinator_down();
     let decision = moment.coordinator.state.outcome().filter(|_| has_restarted)?;
     let reason = match decision {
-        Outcome::Commit => "Checkout is back. Its log says “commit,” so the order can finish.",
-        Outcome::Abort => "Checkout is back. Its log has no “commit,” so the order aborts.",
+        Decision::Commit => "Checkout is back. Its log says “commit,” so the order can finish.",
+        Decision::Abort => "Checkout is back. Its log has no “commit,” so the order aborts.",
     };
     Some(reason.to_owned())
 }
@@ -205,7 +205,7 @@ fn phase(moment: &Moment) -> &'static str {
         TxnState::Committed => "Phase 2: checkout has logged “commit,” and announces it.",
         TxnState::Aborted => "A vote didn’t arrive in time, so the order aborts.",
         TxnState::PreCommitted => "Before any commit, each database learns that all voted yes.",
-        _ if moment.coordinator.outcome() == Some(Outcome::Commit) => {
+        _ if moment.coordinator.outcome() == Some(Decision::Commit) => {
             "Every vote is yes, so checkout writes “commit” to its log."
         }
         _ if has_begun => "Phase 1: each database locks its row, and votes.",
@@ -216,7 +216,7 @@ fn phase(moment: &Moment) -> &'static str {
 /// Returns the scene's text equivalent.
 pub fn description(moment: &Moment) -> String {
     let condition = if moment.is_coordinator_down() { "is down" } else { "is up" };
-    let log = moment.logged_decision().map_or("no decision", Outcome::label);
+    let log = moment.logged_decision().map_or("no decision", Decision::label);
 
     let mut sentences =
         vec![format!("Checkout, the coordinator, {condition}, and its log says “{log}.”")];
