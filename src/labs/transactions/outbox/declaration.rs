@@ -2,13 +2,16 @@
 
 use super::params;
 use super::protocol::Outbox;
-use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
+use hb_sim::protocol::faults;
+use hb_sim::{ActionKind, Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The transactional outbox lab.
 pub static LAB: Lab = Lab {
     question: "The order is committed. Will its message ever be published?",
+    version: 2,
     parameters: params::PARAMETERS,
     key_parameters: &[params::CRASH_LINE.id(), params::STRATEGY.id(), params::INBOX.id()],
+    actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     references: REFERENCES,
@@ -20,6 +23,9 @@ pub static LAB: Lab = Lab {
          shipments. Then see what an outbox, change data capture, and an inbox fix.",
     )
 };
+
+/// The standard faults, except a clock jump: no node reads its clock.
+const ACTIONS: &[ActionKind] = &faults::except::<19>(&[], &[faults::SKEW]);
 
 /// All scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[

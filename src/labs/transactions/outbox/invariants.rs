@@ -6,10 +6,18 @@ use super::report::{OrderStatus, order_statuses};
 use hb_sim::protocol::Cluster;
 use hb_sim::{Property, Violation, violated};
 
+/// The ID of the invariant that every committed order is published.
+pub(super) const NO_LOSS: &str = "order-has-message";
+/// The ID of the invariant that every published order is committed.
+pub(super) const NO_PHANTOMS: &str = "message-has-order";
+/// The ID of the invariant that no order ships twice.
+pub(super) const NO_DUPLICATES: &str = "effect-once";
+
 /// All invariants.
 pub(super) const ALL: &[Property<Cluster<Outbox>>] = &[
-    Property::new("order-has-message", "No lost messages")
+    Property::new(NO_LOSS, "No lost messages")
         .description("Every committed order eventually reaches the broker.")
+        .tested_when(has_both_writes, NEEDS_BOTH_WRITES)
         .check(|world| {
             check_none(world, OrderStatus::is_lost, |status| {
                 format!(
@@ -18,10 +26,11 @@ pub(super) const ALL: &[Property<Cluster<Outbox>>] = &[
                 )
             })
         }),
-    Property::new("message-has-order", "No phantom messages")
+    Property::new(NO_PHANTOMS, "No phantom messages")
         .description(
             "Every message in the broker is for an order that is committed or about to be.",
         )
+        .tested_when(has_both_writes, NEEDS_BOTH_WRITES)
         .check(|world| {
             check_none(world, OrderStatus::is_phantom, |status| {
                 format!(
@@ -30,14 +39,25 @@ pub(super) const ALL: &[Property<Cluster<Outbox>>] = &[
                 )
             })
         }),
-    Property::new("effect-once", "No duplicate effects")
+    Property::new(NO_DUPLICATES, "No duplicate effects")
         .description("No order ships twice, no matter how many times its message is delivered.")
+        .tested_when(has_shipped, "No order has shipped.")
         .check(|world| {
             check_none(world, OrderStatus::is_duplicated, |status| {
                 format!("order {} has {} shipments", order_number(status.order), status.shipments)
             })
         }),
 ];
+
+const NEEDS_BOTH_WRITES: &str = "No order has been both committed and published.";
+
+fn has_both_writes(world: &Cluster<Outbox>) -> bool {
+    order_statuses(world).iter().any(|status| status.is_committed && status.messages > 0)
+}
+
+fn has_shipped(world: &Cluster<Outbox>) -> bool {
+    order_statuses(world).iter().any(|status| status.shipments > 0)
+}
 
 /// Checks that no order is a violation, and describes the first one that is.
 fn check_none(

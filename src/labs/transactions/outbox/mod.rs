@@ -6,14 +6,18 @@
 //! `services` implements the database and the broker. `scene` draws a run.
 
 mod declaration;
+mod explanation;
 mod invariants;
 mod note;
+mod outcome;
 mod params;
 mod process;
 mod program;
 mod protocol;
+#[cfg(test)]
+mod random_tests;
 pub mod report;
-mod scene;
+pub mod scene;
 mod services;
 mod state;
 #[cfg(test)]

@@ -196,7 +196,7 @@ impl Outbox {
         let order = process.order;
         match (self.line_kind(process, ctx), node) {
             (Some(LineKind::Send), _) => ctx.send(BROKER, Message::Publish(order)),
-            (Some(LineKind::SavePosition), Node::Relay { position, .. }) => {
+            (Some(LineKind::SavePosition | LineKind::MarkSent), Node::Relay { position, .. }) => {
                 *position = position.saturating_add(1);
             }
             (Some(LineKind::CheckInbox), Node::Shipping { is_duplicate, shipments, .. }) => {
@@ -288,7 +288,7 @@ impl Outbox {
 }
 
 /// Returns the relay's position in the database's log, or `None` for any other node.
-fn log_position(node: &Node) -> Option<u8> {
+pub(super) fn log_position(node: &Node) -> Option<u8> {
     match node {
         Node::Relay { position, .. } => Some(*position),
         _ => None,

@@ -4,7 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::declaration::LAB;
 use super::note::Note;
+use super::outcome::Outcome;
 use super::params::{Params, order_number};
+use super::process::log_position;
 use super::program::LineKind;
 use super::state::{
     BROKER, DATABASE, Message, NO_ORDER, Node, ORDERS, OrderId, Process, RELAY, SHIPPING, Timer,
@@ -12,7 +14,7 @@ use super::state::{
 use super::{Metric, invariants, report};
 use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
-use hb_sim::{Config, History, Lab, Micros, Property, Random};
+use hb_sim::{Config, Explanation, History, Lab, Micros, Property, Random};
 
 /// The one-way latency to or from the database.
 const DATABASE_LATENCY: Micros = Micros(1_500);
@@ -44,7 +46,10 @@ impl Outbox {
                 self.on_response(node, &[LineKind::Commit], order, ctx)
             }
             Message::Committed(order, false) => self.on_rejected(node, order, ctx),
-            Message::Row(order) => self.on_response(node, &[LineKind::FetchNext], order, ctx),
+            // A late reply to an earlier query would be mistaken for the next row.
+            Message::Row(position, order) if log_position(node) == Some(position) => {
+                self.on_response(node, &[LineKind::FetchNext], order, ctx)
+            }
             Message::Marked(order) => self.on_response(node, &[LineKind::MarkSent], order, ctx),
             Message::Stored(order) => {
                 self.on_response(node, &[LineKind::Confirm, LineKind::Publish], order, ctx)
@@ -157,8 +162,8 @@ impl Protocol for Outbox {
             Message::Committed(order, false) => Label::reply(with_order("rejected", order)),
             Message::Wake => Label::request("new row"),
             Message::Next(_) => Label::request("next?"),
-            Message::Row(NO_ORDER) => Label::reply("nothing"),
-            Message::Row(order) => Label::reply(with_order("order", order)),
+            Message::Row(_, NO_ORDER) => Label::reply("nothing"),
+            Message::Row(_, order) => Label::reply(with_order("order", order)),
             Message::Mark(order) => Label::request(with_order("mark", order)),
             Message::Marked(order) => Label::reply(with_order("marked", order)),
             Message::Publish(order) => Label::request(with_order("placed", order)),
@@ -227,20 +232,8 @@ impl Protocol for Outbox {
         invariants::ALL
     }
 
-    fn explained_violations(
-        history: &History<Cluster<Self>>,
-        at: Micros,
-    ) -> &'static [&'static str] {
-        let statuses = report::order_statuses(&history.world_at(at));
-        if statuses.iter().any(report::OrderStatus::is_wrong) {
-            &["order-has-message", "message-has-order", "effect-once"]
-        } else {
-            &[]
-        }
-    }
-
-    fn outcome(cluster: &Cluster<Self>) -> Option<String> {
-        Some(report::summarize(cluster))
+    fn explain(history: &History<Cluster<Self>>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain())
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {

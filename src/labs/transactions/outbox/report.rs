@@ -1,10 +1,10 @@
 //! Derived views of a run: order statuses, line statuses, and metrics.
 
 use super::Metric;
-use super::params::order_number;
+use super::process::log_position;
 use super::protocol::Outbox;
-use super::state::{Message, Node, ORDERS, OrderId, Process, SHIPPING};
-use hb_sim::protocol::{Cluster, NodeId, Status};
+use super::state::{BROKER, DATABASE, Message, Node, ORDERS, OrderId, Process, SHIPPING};
+use hb_sim::protocol::{Cluster, NodeId};
 
 /// The status of one order across the database, the broker, and the consumer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,25 +43,13 @@ impl OrderStatus {
     }
 
     /// Returns whether the order was committed, published, and shipped exactly once.
-    fn is_done(&self) -> bool {
+    pub fn is_done(&self) -> bool {
         self.is_committed && self.messages > 0 && self.shipments == 1
     }
 
     /// Returns whether the order left no trace and never will.
     pub fn is_absent(&self) -> bool {
         !self.is_committed && self.messages == 0 && !self.is_pending
-    }
-
-    /// Describes the progress of an order that is neither done nor absent.
-    fn describe_progress(&self) -> String {
-        let order = order_number(self.order);
-        let progress = match (self.is_committed, self.messages > 0) {
-            (false, false) => "is being placed",
-            (true, false) => "is committed but not yet published",
-            (false, true) => "is published but not yet committed",
-            (true, true) => "is committed and published, but not yet shipped",
-        };
-        format!("Order {order} {progress}.")
     }
 }
 
@@ -96,19 +84,39 @@ fn order_status(world: &Cluster<Outbox>, order: OrderId) -> OrderStatus {
         }
     }
 
-    // A relay eventually finds every committed order.
-    status.is_pending |= status.is_committed && world.protocol().params().strategy.has_relay();
+    // The missing write may be queued at a paused node.
+    status.is_pending |= !status.is_committed && world.waiting_for(DATABASE) > 0;
+    status.is_pending |= status.messages == 0 && world.waiting_for(BROKER) > 0;
+
+    // A relay eventually finds every committed order that it hasn't moved past.
+    if status.is_committed && world.protocol().params().strategy.has_relay() {
+        status.is_pending = !is_marked_as_sent(world.states(), order);
+    }
     status
+}
+
+/// Returns whether the relay or the connector has recorded that it is done with the order.
+pub(super) fn is_marked_as_sent<'a>(nodes: impl Iterator<Item = &'a Node>, order: OrderId) -> bool {
+    let mut log: &[OrderId] = &[];
+    let mut position = 0;
+    for node in nodes {
+        match node {
+            Node::Database { sent, .. } if sent.contains(&order) => return true,
+            Node::Database { committed, .. } => log = committed,
+            _ => position = log_position(node).unwrap_or(position),
+        }
+    }
+    log.iter().take(position.into()).any(|passed| *passed == order)
 }
 
 /// Returns whether the order service is processing the order, or its commit or publish is in
 /// flight.
 fn is_in_progress(world: &Cluster<Outbox>, order: OrderId) -> bool {
+    // A crash resets the process, unless it keeps its memory and so can still finish.
     let service = world.members().first();
     let is_processing = service.is_some_and(|member| {
         let process = member.state.process();
-        member.status != Status::Crashed
-            && process.is_some_and(|process| process.is_busy() && process.order == order)
+        process.is_some_and(|process| process.is_busy() && process.order == order)
     });
 
     let is_in_flight = world.in_flight().any(|(_, envelope)| {
@@ -201,35 +209,4 @@ pub(super) fn metric(world: &Cluster<Outbox>, metric: Metric) -> Option<f64> {
         }
         Metric::Messages => statuses.iter().map(|status| status.messages).sum::<usize>() as f64,
     })
-}
-
-/// Summarizes the outcome of the orders so far.
-pub fn summarize(world: &Cluster<Outbox>) -> String {
-    let statuses = order_statuses(world);
-    let first = |predicate: fn(&OrderStatus) -> bool| {
-        statuses.iter().find(|status| predicate(status)).map(|status| order_number(status.order))
-    };
-
-    if let Some(order) = first(OrderStatus::is_lost) {
-        return format!("Order {order} is committed but will never be published.");
-    }
-    if let Some(order) = first(OrderStatus::is_phantom) {
-        return format!("The broker has a message for order {order}, which isn’t in the database.");
-    }
-    if let Some(order) = first(OrderStatus::is_duplicated) {
-        return format!("Order {order} shipped more than once.");
-    }
-
-    if statuses.is_empty() {
-        return "No orders have arrived yet.".to_owned();
-    }
-    if let Some(pending) = statuses.iter().find(|status| !status.is_done() && !status.is_absent()) {
-        return pending.describe_progress();
-    }
-    match first(OrderStatus::is_absent) {
-        None => "Every order was published and shipped once.".to_owned(),
-        Some(order) => {
-            format!("Order {order} was never placed: no row, no message, no shipment.")
-        }
-    }
 }

@@ -47,7 +47,7 @@ impl Outbox {
                     _ => committed.iter().find(|order| !sent.contains(order)),
                 };
                 let order = next.copied().unwrap_or(NO_ORDER);
-                ctx.send(from, Message::Row(order));
+                ctx.send(from, Message::Row(position, order));
                 Note::RowReturned(order)
             }
             Message::Mark(order) => {

@@ -158,8 +158,8 @@ pub enum Message {
     /// The relay's query for the next message: the first unsent row, or the commit at this log
     /// position.
     Next(u8),
-    /// The next order to publish, or [`NO_ORDER`] if there is none.
-    Row(OrderId),
+    /// The position in the query, and the next order to publish, or [`NO_ORDER`] if there is none.
+    Row(u8, OrderId),
     /// The relay's request to mark a row as sent.
     Mark(OrderId),
     /// Confirmation that the row is marked.

@@ -72,3 +72,44 @@ fn retries_timed_out_commit_with_same_id() {
     let duplicate_note = "already has order 4711 and skips the duplicate insert";
     assert!(first_time(&history, duplicate_note).is_some(), "{}", history.transcript());
 }
+
+#[test]
+fn a_late_row_is_not_taken_for_the_next_one() {
+    let link = "scenario=cdc;crash-line=0;inbox=on;do=7ms:delay:m7:62ms;at=end";
+    assert_eq!(metric(link, Metric::Messages), 2);
+    assert_eq!(metric(link, Metric::Shipments), 2);
+}
+
+#[test]
+fn an_order_that_the_connector_has_passed_is_no_longer_expected() {
+    let history = simulate("strategy=cdc;crash-line=0;do=1ms:crash:n5");
+    let ahead = state::Node::Relay { process: state::Process::default(), position: 1 };
+    let corrupted = || history.last().states().chain([&ahead]);
+
+    assert!(report::is_marked_as_sent(corrupted(), 1));
+    assert!(!report::is_marked_as_sent(corrupted(), 2));
+}
+
+#[test]
+fn a_message_that_can_still_arrive_is_not_lost() {
+    for link in [
+        "crash-line=6;orders=1;do=1ms:pause:n3,50ms:resume:n3",
+        "crash-line=0;orders=1;do=4ms:crash-keep:n1,50ms:restart:n1",
+    ] {
+        assert_eq!(violations(link), [""; 0], "{link}");
+        assert_eq!(metric(link, Metric::Shipments), 1, "{link}");
+    }
+}
+
+#[test]
+fn a_network_copy_is_not_blamed_on_the_sender() {
+    let explanation = explanation_of("crash-line=0;orders=1;do=6ms:duplicate:m3;at=end");
+    assert_eq!(explanation.callout.unwrap(), "The network duplicated the message.");
+}
+
+#[test]
+fn each_invariant_can_be_violated() {
+    assert_eq!(violations("scenario=database-first"), [invariants::NO_LOSS]);
+    assert_eq!(violations("scenario=broker-first"), [invariants::NO_PHANTOMS]);
+    assert_eq!(violations("scenario=outbox"), [invariants::NO_DUPLICATES]);
+}

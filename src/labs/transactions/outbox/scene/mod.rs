@@ -42,10 +42,10 @@ pub fn draw(history: &History<Cluster<Outbox>>, at: Micros, canvas: Canvas) -> S
     painter.database();
     painter.broker();
     painter.shipments();
-    if let Some(text) = wording::callout(&story) {
+    if let Some(text) = &story.explanation.callout {
         painter.scene.add("callout", painter.layout.callout(text));
     }
-    for node in (ORDERS..).take(story.world.members().len()) {
+    for node in story.world.node_ids() {
         painter.node(node);
     }
     painter.links();
@@ -105,7 +105,7 @@ impl Painter<'_> {
             _ => None,
         };
         if let Some(actor) = actor {
-            let fault = self.story.world.status(node).fault();
+            let fault = self.story.world.fault(node);
             self.scene.add(format!("node/{node}"), actor.fault(fault));
         }
 
@@ -192,7 +192,7 @@ impl Painter<'_> {
         for (due, envelope) in self.story.world.in_flight().take(MAX_DOTS) {
             let tone = match envelope.message {
                 Message::Commit(_) => SERVICE,
-                Message::Row(order) if order != NO_ORDER => MESSAGE,
+                Message::Row(_, order) if order != NO_ORDER => MESSAGE,
                 Message::Publish(_) | Message::Deliver(..) => MESSAGE,
                 _ => continue,
             };

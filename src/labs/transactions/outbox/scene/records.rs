@@ -83,7 +83,7 @@ impl Painter<'_> {
         if self.story.params().inbox {
             let bounds = self.layout.inbox();
             let cell = match self.story.order.shipments {
-                0 => Cell::new("empty", bounds, Tone::Gray).dashed(),
+                0 => Cell::new("no ID", bounds, Tone::Gray).dashed(),
                 _ => Cell::new(order_number(self.story.order.order).to_string(), bounds, SHIPMENT),
             };
             self.scene.add("inbox", cell);

@@ -3,21 +3,18 @@
 use std::collections::BTreeSet;
 
 use hb_sim::protocol::{Cluster, EventKind, NodeId};
-use hb_sim::{History, Micros};
+use hb_sim::{Explanation, History, Micros};
 
-use crate::outbox::note::{LineResult, Note};
-use crate::outbox::report::{OrderStatus, order_statuses};
+use crate::outbox::outcome::{Cause, Outcome};
+use crate::outbox::report::{OrderStatus, is_marked_as_sent, order_statuses};
 use crate::outbox::state::{Node, Process};
 use crate::outbox::{Outbox, Params};
-
-/// The first order, before it arrives.
-const EXPECTED: OrderStatus =
-    OrderStatus { order: 1, is_committed: false, messages: 0, shipments: 0, is_pending: true };
 
 /// The state of the system at one time.
 pub struct Story {
     pub at: Micros,
     pub world: Cluster<Outbox>,
+    pub explanation: Explanation,
     /// The order that the scene follows.
     pub order: OrderStatus,
     /// How many orders the database has.
@@ -34,29 +31,22 @@ impl Story {
         let at = at.min(history.end());
         let world = history.world_at(at);
 
-        let mut crashed = BTreeSet::new();
-        let mut skipped = None;
-        for entry in history.entries().iter().take(history.count_until(at)) {
-            if matches!(entry.event.kind, EventKind::Crashed { .. }) {
-                crashed.insert(entry.event.node);
-            }
-            if let Some(Note::LineFinished(_, _, order, LineResult::InInbox(true))) =
-                entry.event.note
-            {
-                skipped = Some(order);
-            }
+        let outcome = Outcome::at(history, at);
+
+        let crashes = history
+            .events_until(at)
+            .filter(|event| matches!(event.kind, EventKind::Crashed { .. }));
+        let saved_orders =
+            order_statuses(&world).iter().filter(|status| status.is_committed).count();
+        Self {
+            at,
+            world,
+            explanation: outcome.explain(),
+            order: outcome.order,
+            saved_orders,
+            crashed: crashes.map(|event| event.node).collect(),
+            has_skipped: outcome.cause == Some(Cause::Skipped),
         }
-
-        // Follow an order that ran into trouble. A scheduled crash hits the first one.
-        let orders = order_statuses(&world);
-        let wrong = orders.iter().find(|status| status.is_wrong());
-        let repeated = orders.iter().find(|status| Some(status.order) == skipped);
-        let usual = if crashed.is_empty() { orders.last() } else { orders.first() };
-        let order = *wrong.or(repeated).or(usual).unwrap_or(&EXPECTED);
-
-        let saved_orders = orders.iter().filter(|status| status.is_committed).count();
-        let has_skipped = skipped == Some(order.order);
-        Self { at, world, order, saved_orders, crashed, has_skipped }
     }
 
     /// Returns the run's parameters.
@@ -76,16 +66,7 @@ impl Story {
 
     /// Returns whether the relay or the connector has recorded that it published the order.
     pub fn is_marked_as_sent(&self) -> bool {
-        let order = self.order.order;
-        let position = self.world.states().find_map(|node| match node {
-            Node::Relay { position, .. } => Some(usize::from(*position)),
-            _ => None,
-        });
-        self.world.states().any(|node| {
-            let Node::Database { committed, sent, .. } = node else { return false };
-            let mut passed = committed.iter().take(position.unwrap_or_default());
-            sent.contains(&order) || passed.any(|other| *other == order)
-        })
+        is_marked_as_sent(self.world.states(), self.order.order)
     }
 
     /// Returns whether the database refused to commit the order.

@@ -5,8 +5,8 @@ use hb_sim::protocol::{NodeId, Status};
 
 use super::story::Story;
 use crate::outbox::program::PublishStrategy;
-use crate::outbox::report::{self, OrderStatus};
-use crate::outbox::state::{BROKER, DATABASE, ORDERS, RELAY, SHIPPING};
+use crate::outbox::report::OrderStatus;
+use crate::outbox::state::{BROKER, DATABASE, ORDERS};
 
 /// Returns a node's name.
 pub fn name(story: &Story, node: NodeId) -> String {
@@ -19,11 +19,12 @@ pub fn name(story: &Story, node: NodeId) -> String {
     }
 }
 
-/// Says that a node is down, or has been.
+/// Says that a node has a fault, or has restarted.
 pub fn status(story: &Story, node: NodeId) -> Option<(&'static str, Tone)> {
     match story.world.status(node) {
         Status::Crashed => Some(("crashed", Tone::Red)),
         Status::Paused => Some(("paused", Tone::Gray)),
+        Status::Up if story.world.fault(node).is_some() => Some(("cut off", Tone::Red)),
         Status::Up => story.crashed.contains(&node).then_some(("restarted", Tone::Gray)),
     }
 }
@@ -50,52 +51,6 @@ pub fn verdict(order: &OrderStatus) -> Option<(&'static str, Tone)> {
     }
 }
 
-/// Explains the moment.
-pub fn callout(story: &Story) -> Option<&'static str> {
-    let order = story.order;
-    if order.is_wrong() {
-        return Some(failure(story));
-    }
-
-    let is_down = |node| story.world.status(node) == Status::Crashed;
-    let is_published = order.messages > 0;
-    let is_relayed = order.is_committed && story.params().strategy.has_relay();
-
-    Some(if story.has_skipped {
-        "Shipping has seen this order, so it skips the copy."
-    } else if is_published && order.shipments == 0 && is_down(SHIPPING) {
-        "The message waits until Shipping is back."
-    } else if order.is_absent() {
-        "Nothing was saved, so nothing needs to ship."
-    } else if is_relayed && is_published && is_down(RELAY) && !story.is_marked_as_sent() {
-        "Published, but not yet marked as sent."
-    } else if is_relayed && story.crashed.contains(&ORDERS) {
-        "The saved message survives the service’s crash."
-    } else if order.is_committed && order.shipments == 1 {
-        "The order is saved, published, and shipped once."
-    } else {
-        return None;
-    })
-}
-
-/// Says why the order went wrong.
-fn failure(story: &Story) -> &'static str {
-    let order = story.order;
-    if order.is_lost() {
-        "Saved, then a crash: Shipping is never told."
-    } else if order.is_phantom() && story.is_rejected() {
-        "The order is rejected after its message has left."
-    } else if order.is_phantom() {
-        "Published, then a crash: the order is lost."
-    } else if order.messages == 1 {
-        "The broker got no ack, so it delivered again."
-    } else if story.params().strategy.has_relay() {
-        "Not yet marked as sent, it was published again."
-    } else {
-        "The message was published more than once."
-    }
-}
-
 /// Returns the scene's text equivalent.
 pub fn description(story: &Story) -> String {
     let design = match story.params().strategy {
@@ -104,13 +59,11 @@ pub fn description(story: &Story) -> String {
         PublishStrategy::Outbox => "saves each order with a message, which a relay publishes",
         PublishStrategy::ChangeDataCapture => "saves each order, and a connector publishes it",
     };
-    let mut sentences =
-        vec![format!("The order service {design}. A broker delivers the messages to shipping.")];
 
-    for node in &story.crashed {
-        sentences.push(format!("The {} node crashed.", story.params().name(*node)));
-    }
-    sentences.push(report::summarize(&story.world));
-    sentences.extend(callout(story).map(str::to_owned));
+    let mut sentences = vec![story.explanation.headline.clone()];
+    sentences.extend(story.explanation.callout.clone());
+    sentences.extend(story.world.describe_faults());
+    sentences.push(format!("The order service {design}."));
+    sentences.push("A broker delivers the messages to shipping.".to_owned());
     sentences.join(" ")
 }
