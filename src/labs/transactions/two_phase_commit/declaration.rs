@@ -11,6 +11,7 @@ use hb_sim::{
 /// The lab that commits one order across several databases, with two or three phases.
 pub static LAB: Lab = Lab {
     question: "Every participant has voted yes, and the coordinator crashes. Who can decide?",
+    version: 2,
     parameters: params::PARAMETERS,
     key_parameters: &[params::CRASH_AT.id(), params::CRASH_NODE.id(), params::PROTOCOL.id()],
     inline_overrides: &[
@@ -172,5 +173,6 @@ const COMMIT: ActionKind = ActionKind::new(COMMIT_ACTION, "Force commit", Target
 const VOTE_NO: ActionKind = ActionKind::new(VOTE_NO_ACTION, "Vote no", TargetKind::Node)
     .help("Rolls back a database’s part of the order. This works only before it has voted.");
 
-/// The lab's own actions, plus all standard faults.
-const ACTIONS: &[ActionKind] = &faults::with::<23>(&[ROLL_BACK, COMMIT, VOTE_NO]);
+/// The lab's own actions and the standard faults. No node reads its clock.
+const ACTIONS: &[ActionKind] =
+    &faults::except::<22>(&[ROLL_BACK, COMMIT, VOTE_NO], &[faults::SKEW]);

@@ -1,9 +1,9 @@
 //! The lab's invariants, checked after every event.
 
-use super::node::TxnState;
+use super::node::{COORDINATOR, TxnState};
 use super::note::NoteKind;
 use super::protocol::TwoPhaseCommit;
-use super::report::nodes_in;
+use super::report::{has_no_survivor, in_doubt, nodes_in};
 use hb_sim::protocol::Cluster;
 use hb_sim::{Property, Violation, violated};
 
@@ -16,11 +16,26 @@ pub(super) const NON_BLOCKING: &str = "nobody-is-stuck";
 pub(super) const ALL: &[Property<Cluster<TwoPhaseCommit>>] = &[
     Property::new(ATOMICITY, "Atomicity")
         .description("No node commits the order while another aborts it.")
+        .tested_when(have_two_decided, "Fewer than two nodes have committed or rolled back.")
         .check(atomicity),
     Property::new(NON_BLOCKING, "No blocked participants")
         .description("A live database can always learn the outcome from other live nodes.")
+        .tested_when(has_resolved, "No database has learned the outcome, or one is still waiting.")
         .check(no_blocked_participants),
 ];
+
+fn have_two_decided(world: &Cluster<TwoPhaseCommit>) -> bool {
+    world.states().filter(|node| node.state.outcome().is_some()).count() >= 2
+}
+
+/// Returns whether a database has just learned the outcome, and no running one is in doubt.
+fn has_resolved(world: &Cluster<TwoPhaseCommit>) -> bool {
+    let note = world.last_event().and_then(|event| event.note.as_ref());
+    let has_learned = note.is_some_and(|note| {
+        matches!(note.kind, NoteKind::Finished(..) | NoteKind::FinishedAsBackup(..))
+    });
+    has_learned && in_doubt(world).next().is_none()
+}
 
 fn atomicity(world: &Cluster<TwoPhaseCommit>) -> Result<(), Violation> {
     let committed = nodes_in(world, TxnState::Committed);
@@ -41,11 +56,16 @@ fn no_blocked_participants(world: &Cluster<TwoPhaseCommit>) -> Result<(), Violat
     let Some(note) = world.last_event().and_then(|event| event.note.as_ref()) else {
         return Ok(());
     };
-    if !matches!(note.kind, NoteKind::Blocked(_) | NoteKind::NoMajority(_)) {
-        return Ok(());
-    }
 
     let params = world.protocol().params();
-    let name = params.name(note.node);
-    violated(format!("{name} is blocked because {}", note.describe(params)))
+    let reason = match note.kind {
+        NoteKind::Blocked(_) | NoteKind::NoMajority(_) => note.describe(params),
+        NoteKind::AwaitingSurvivor
+            if note.node != COORDINATOR && has_no_survivor(world, note.node) =>
+        {
+            "only a node that stayed up may decide, and it can’t reach one".to_owned()
+        }
+        _ => return Ok(()),
+    };
+    violated(format!("{} is blocked because {reason}", params.name(note.node)))
 }

@@ -1,6 +1,6 @@
 //! When each database's row was locked, and for how long.
 
-use super::node::{COORDINATOR, LockState};
+use super::node::LockState;
 use super::protocol::TwoPhaseCommit;
 use hb_sim::protocol::{Cluster, EventKind, NodeId};
 use hb_sim::{History, Micros};
@@ -19,7 +19,7 @@ pub struct LockInterval {
 /// The lock history of one node's row over the whole run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LockTimeline {
-    /// The participant or the coordinator.
+    /// The database.
     pub node: NodeId,
     /// The intervals in which the row was unavailable, in time order. Intervals within one lock are
     /// contiguous.
@@ -48,12 +48,6 @@ impl LockTimeline {
     }
 }
 
-/// Returns the intervals in which the coordinator was down. It has no row, but locked rows may be
-/// waiting on it.
-pub fn coordinator_timeline(history: &History<Cluster<TwoPhaseCommit>>) -> LockTimeline {
-    node_timeline(history, COORDINATOR)
-}
-
 /// Returns the lock timeline of every database.
 pub fn timelines(history: &History<Cluster<TwoPhaseCommit>>) -> Vec<LockTimeline> {
     let databases = history.start().protocol().params().all_databases();
@@ -70,7 +64,7 @@ fn node_timeline(history: &History<Cluster<TwoPhaseCommit>>, node: NodeId) -> Lo
     for entry in history.entries().iter().filter(|entry| entry.event.node == node) {
         let is_held = current.state != LockState::Free;
         let state = match (&entry.event.kind, &entry.event.note) {
-            (EventKind::Crashed { .. }, _) if is_held || node == COORDINATOR => LockState::Down,
+            (EventKind::Crashed { .. }, _) if is_held => LockState::Down,
             (_, Some(note)) => note.lock_state,
             _ => continue,
         };

@@ -7,16 +7,21 @@
 
 mod coordinator;
 mod declaration;
+mod explanation;
 mod in_doubt;
 mod invariants;
 pub mod locks;
+mod moment;
 mod node;
 mod note;
+mod outcome;
 mod params;
 mod participant;
 mod protocol;
+#[cfg(test)]
+mod random_tests;
 pub mod report;
-mod scene;
+pub mod scene;
 mod termination;
 #[cfg(test)]
 mod tests;

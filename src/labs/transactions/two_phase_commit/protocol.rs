@@ -3,11 +3,12 @@
 use super::declaration::{COMMIT_ACTION, LAB, ROLL_BACK_ACTION, VOTE_NO_ACTION};
 use super::node::{COORDINATOR, Decision, Message, Node, Timer, TxnState};
 use super::note::{Note, NoteKind, Reason};
+use super::outcome::Outcome;
 use super::params::Params;
 use super::{Metric, invariants, report};
 use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol, faults};
-use hb_sim::{Action, Config, History, Lab, Micros, Property};
+use hb_sim::{Action, Config, Explanation, History, Lab, Micros, Property};
 
 /// Extra time added to timeouts so that a message arriving exactly at the deadline still counts.
 pub(super) const SLACK: Micros = Micros(100);
@@ -134,7 +135,8 @@ impl Protocol for TwoPhaseCommit {
                 return;
             }
             self.begin(node, ctx)
-        } else if !node.was_down {
+        } else if !node.was_down || node.pending_write.is_some() {
+            // A write is still pending only if the latest crash lost no state.
             self.resume(node, ctx)
         } else if node.id == COORDINATOR {
             self.recover_coordinator(node, ctx)
@@ -289,15 +291,8 @@ impl Protocol for TwoPhaseCommit {
         invariants::ALL
     }
 
-    fn outcome_at(history: &History<Cluster<Self>>, at: Micros) -> Option<String> {
-        Some(report::summarize_at(history, at).text)
-    }
-
-    fn explained_violations(
-        history: &History<Cluster<Self>>,
-        at: Micros,
-    ) -> &'static [&'static str] {
-        report::summarize_at(history, at).explained_violations
+    fn explain(history: &History<Cluster<Self>>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain(history.start().protocol().params()))
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {

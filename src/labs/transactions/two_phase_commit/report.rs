@@ -1,12 +1,12 @@
-//! Derived views of a run: node statuses, summaries, and metrics.
+//! Derived views of a run: node statuses and metrics.
 
 use super::Metric;
-use super::invariants::{ATOMICITY, NON_BLOCKING};
-use super::locks::{LockTimeline, coordinator_timeline, timelines};
+use super::locks::{LockTimeline, timelines};
 use super::node::{COORDINATOR, Decision, LockState, Node, TxnState};
+use super::params::InDoubtPolicy;
 use super::protocol::TwoPhaseCommit;
 use hb_sim::protocol::{Cluster, EventKind, NodeId, Status};
-use hb_sim::{History, capitalize, choices};
+use hb_sim::{History, choices};
 use hb_theory::time::Micros;
 
 /// Returns a one-line summary of a node's state.
@@ -96,52 +96,27 @@ pub fn round_to_millis(duration: Micros) -> i64 {
     duration.plus(Micros(500)).signed() / 1_000
 }
 
-/// Summarizes the transaction's outcome so far.
-pub fn summarize(world: &Cluster<TwoPhaseCommit>) -> String {
-    let params = world.protocol().params();
+/// Returns whether no node within reach of `node` knows the outcome or may decide it (3PC).
+pub(super) fn has_no_survivor(world: &Cluster<TwoPhaseCommit>, node: NodeId) -> bool {
+    let network = world.network();
+    let asks_only_coordinator =
+        world.protocol().params().in_doubt_policy == InDoubtPolicy::AskCoordinator;
 
-    let committed = nodes_in(world, TxnState::Committed);
-    let aborted = nodes_in(world, TxnState::Aborted);
-    if !committed.is_empty() && !aborted.is_empty() {
-        return format!(
-            "Split outcome: committed at {}, rolled back at {}.",
-            params.names(&committed),
-            params.names(&aborted)
-        );
-    }
-
-    if let Some(summary) = describe_in_doubt(world) {
-        return summary;
-    }
-
-    let members = world.members().iter();
-    let down: Vec<NodeId> = members
-        .filter(|member| member.status == Status::Crashed && member.state.locked)
-        .map(|member| member.state.id)
-        .collect();
-    if !down.is_empty() {
-        let names = params.names(&down);
-        return format!("The order’s rows in {names} are unavailable until restart.");
-    }
-
-    let mut working = nodes_in(world, TxnState::Working);
-    working.retain(|node| *node != COORDINATOR);
-    let is_logging_outcome =
-        world.states().any(|node| node.pending_write.and_then(TxnState::outcome).is_some());
-
-    match final_outcome(world) {
-        Some(Decision::Commit) => "Committed everywhere, and all locks are released.".to_owned(),
-        Some(Decision::Abort) => "Rolled back everywhere, and all locks are released.".to_owned(),
-        None if !working.is_empty() => {
-            format!("{} can still vote no.", capitalize(&params.names(&working)))
-        }
-        None if is_logging_outcome => "The outcome is decided and being logged.".to_owned(),
-        None => "The votes are cast, but the order hasn’t finished.".to_owned(),
-    }
+    !world.states().any(|peer| {
+        let is_reachable = world.status(peer.id) == Status::Up
+            && network.can_reach(node, peer.id)
+            && network.can_reach(peer.id, node);
+        // A survivor announces its decision once. After that, it has to be asked.
+        let can_help = match peer.outcome() {
+            Some(_) => !asks_only_coordinator || world.status(COORDINATOR) == Status::Up,
+            None => !peer.was_down && peer.state != TxnState::ReadOnly,
+        };
+        is_reachable && can_help
+    })
 }
 
 /// Returns the outcome if every database has finished and no two nodes disagree.
-fn final_outcome(world: &Cluster<TwoPhaseCommit>) -> Option<Decision> {
+pub(super) fn final_outcome(world: &Cluster<TwoPhaseCommit>) -> Option<Decision> {
     let is_open = |node: &Node| {
         node.id != COORDINATOR && node.state.outcome().is_none() && node.state != TxnState::ReadOnly
     };
@@ -154,77 +129,4 @@ fn final_outcome(world: &Cluster<TwoPhaseCommit>) -> Option<Decision> {
         GlobalOutcome::Aborted => Some(Decision::Abort),
         GlobalOutcome::Undecided | GlobalOutcome::Split => None,
     }
-}
-
-/// A description of a run up to some time.
-#[derive(Debug)]
-pub(super) struct Summary {
-    /// The sentences that readers see.
-    pub text: String,
-    /// The IDs of the violated invariants that the text already describes.
-    pub explained_violations: &'static [&'static str],
-}
-
-/// Returns the run's summary at time `at`. The lock duration is reported even if the blocked
-/// participants have since recovered.
-pub(super) fn summarize_at(history: &History<Cluster<TwoPhaseCommit>>, at: Micros) -> Summary {
-    let world = history.world_at(at);
-    let text = summarize(&world);
-    if outcome(&world) == GlobalOutcome::Split {
-        return Summary { text, explained_violations: &[ATOMICITY] };
-    }
-
-    let mut verdicts = history.verdicts().iter();
-    let was_blocked =
-        verdicts.any(|verdict| verdict.id == NON_BLOCKING && verdict.violation_by(at).is_some());
-    if !was_blocked {
-        return Summary { text, explained_violations: &[] };
-    }
-
-    if let Some(outcome) = final_outcome(&world) {
-        // The run ended well, so the summary covers no violation. The page reports the earlier
-        // blocking separately.
-        let text = describe_past_blocking(history, at, outcome);
-        return Summary { text, explained_violations: &[] };
-    }
-
-    let is_blocked = in_doubt(&world).next().is_some();
-    Summary { text, explained_violations: if is_blocked { &[NON_BLOCKING] } else { &[] } }
-}
-
-/// Describes a transaction that finished after blocking: how long rows were locked, and why.
-fn describe_past_blocking(
-    history: &History<Cluster<TwoPhaseCommit>>,
-    at: Micros,
-    outcome: Decision,
-) -> String {
-    let outages = coordinator_timeline(history).intervals;
-    let reason = if outages.iter().any(|outage| outage.from <= at) {
-        "the coordinator was down"
-    } else {
-        "no reachable node knew the outcome"
-    };
-
-    let verb = match outcome {
-        Decision::Commit => "committed",
-        Decision::Abort => "rolled back",
-    };
-    let duration = longest_lock_ms(&timelines(history), at);
-    format!("All nodes {verb}. Rows were locked for {duration} ms because {reason}.")
-}
-
-/// Describes the live participants that voted yes and do not know the outcome.
-fn describe_in_doubt(world: &Cluster<TwoPhaseCommit>) -> Option<String> {
-    let params = world.protocol().params();
-    let in_doubt: Vec<NodeId> = in_doubt(world).map(|node| node.id).collect();
-    let names = params.names(&in_doubt);
-
-    let is_down = world.status(COORDINATOR) == Status::Crashed;
-    let reason = if is_down { "The coordinator is down" } else { "In doubt" };
-    let (have, rows) = match in_doubt.len() {
-        0 => return None,
-        1 => ("has", "Its row stays"),
-        _ => ("have", "Their rows stay"),
-    };
-    Some(format!("{reason}: {names} {have} voted yes and can’t decide. {rows} locked."))
 }

@@ -325,5 +325,37 @@ fn outcome_is_not_reported_while_read_only_votes_are_in_flight() {
     let world = history.world_at(Micros(15_000));
 
     assert_eq!(report::outcome(&world), report::GlobalOutcome::Undecided);
-    assert!(report::summarize(&world).contains("hasn’t finished"));
+    assert!(
+        explanation_of("scenario=commit;read-only=3;at=15ms").headline.contains("hasn’t finished")
+    );
+}
+
+#[test]
+fn three_phase_commit_blocks_when_every_node_has_been_down() {
+    let link = "scenario=commit;protocol=three-phase;databases=1;\
+                do=20ms:crash:n1,20ms:crash:n2,50ms:restart:n1,50ms:restart:n2;at=end";
+    assert_eq!(violations(link), [invariants::NON_BLOCKING]);
+    assert!(explanation_of(link).callout.unwrap().contains("stayed up"));
+}
+
+#[test]
+fn waiting_for_a_survivor_is_not_blocking() {
+    assert_eq!(violations("scenario=three-phase;do=20ms:crash:n2,50ms:restart:n2"), [""; 0]);
+}
+
+#[test]
+fn a_wrong_guess_is_reported_as_a_violation() {
+    assert_eq!(violations("scenario=timeout-rollback"), [invariants::ATOMICITY]);
+}
+
+#[test]
+fn a_pending_write_finishes_after_a_second_crash() {
+    let run = "scenario=commit;do=16ms:crash:n2,17ms:restart:n2,42ms:crash-keep:n2,43ms:restart:n2";
+    check_outcomes(run, [COMMIT; 4]);
+}
+
+#[test]
+fn a_later_restart_is_not_blamed_for_an_abort() {
+    let explanation = explanation_of("scenario=recovery;no-voter=inventory;at=end");
+    assert!(explanation.callout.unwrap().starts_with("Inventory voted no"));
 }

@@ -3,9 +3,9 @@
 use hb_diagram::scene::{self, Canvas, Label, Link, Partition, Pill, Point, Tone};
 
 use super::layout::PARTITION_POSITION;
-use super::moment::{Database, Fate, Stage};
 use super::{Painter, wording};
 use crate::two_phase_commit::COORDINATOR;
+use crate::two_phase_commit::moment::{Database, Fate, Stage};
 use crate::two_phase_commit::params::FIRST_DATABASE;
 
 /// How far a lost message gets.

@@ -2,7 +2,6 @@
 
 mod layout;
 mod links;
-mod moment;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -16,8 +15,9 @@ use hb_sim::protocol::{Cluster, NodeId};
 use hb_sim::{History, Micros};
 
 use self::layout::Layout;
-use self::moment::{Database, Moment, Stage};
+use super::moment::{Database, Moment, Stage};
 use super::node::TxnState;
+use super::outcome::Outcome;
 use super::report::{self, GlobalOutcome};
 use super::{COORDINATOR, Decision, TwoPhaseCommit, locks};
 
@@ -32,8 +32,9 @@ const ABORT: Tone = Tone::Purple;
 /// Draws the order as of `at`.
 pub fn draw(history: &History<Cluster<TwoPhaseCommit>>, at: Micros, canvas: Canvas) -> Scene {
     let moment = Moment::new(history, at);
+    let explanation = Outcome::at(history, at).explain(moment.params());
     let mut painter = Painter {
-        scene: Scene::new(canvas, wording::description(&moment)),
+        scene: Scene::new(canvas, wording::description(&moment, &explanation)),
         layout: Layout { canvas, databases: moment.databases.len() },
         moment: &moment,
     };
@@ -42,7 +43,9 @@ pub fn draw(history: &History<Cluster<TwoPhaseCommit>>, at: Micros, canvas: Canv
     for database in &moment.databases {
         painter.database(database);
     }
-    painter.scene.add("callout", painter.layout.callout(&wording::callout(&moment)));
+    if let Some(text) = &explanation.callout {
+        painter.scene.add("callout", painter.layout.callout(text));
+    }
 
     for database in &moment.databases {
         painter.exchange(database);
@@ -87,7 +90,7 @@ impl Painter<'_> {
     fn coordinator(&mut self) {
         let layout = self.layout;
         let bounds = layout.coordinator();
-        let fault = self.moment.world.status(COORDINATOR).fault();
+        let fault = self.moment.world.fault(COORDINATOR);
         self.scene.add("checkout", Actor::new(Icon::Server, bounds, COORDINATION).fault(fault));
         self.target(COORDINATOR, bounds.expanded(4.0));
 
@@ -117,7 +120,7 @@ impl Painter<'_> {
         let tone = if database.is_locked { LOCKED } else { status_tone };
 
         let actor = Actor::new(Icon::Component(Kind::Database), bounds, tone);
-        self.scene.add(key("actor"), actor.fault(database.status.fault()));
+        self.scene.add(key("actor"), actor.fault(self.moment.world.fault(database.id)));
         self.scene.add(key("name"), Label::name(wording::name(self.moment, database.id), bounds));
 
         if let Some(sign) = sign(database) {

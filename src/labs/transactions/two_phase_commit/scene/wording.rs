@@ -1,14 +1,13 @@
-//! The scene's words and colors: statuses, the callout, and the text equivalent.
+//! The scene's words and colors: statuses and the text equivalent.
 
 use hb_diagram::scene::{Canvas, Tone};
-use hb_sim::capitalize;
 use hb_sim::protocol::{NodeId, Status};
+use hb_sim::{Explanation, capitalize};
 
-use super::moment::{Database, Fate, Moment, Stage};
 use super::{ABORT, COMMIT, COORDINATION, LOCKED};
+use crate::two_phase_commit::moment::{Database, Moment, Stage};
 use crate::two_phase_commit::node::TxnState;
 use crate::two_phase_commit::params::FIRST_DATABASE;
-use crate::two_phase_commit::report::{self, GlobalOutcome};
 use crate::two_phase_commit::{COORDINATOR, Decision, Message};
 
 /// What committing and rolling back mean in each database, in the order of their IDs.
@@ -103,128 +102,18 @@ pub fn effect(database: &Database) -> Option<&'static str> {
     }
 }
 
-/// Returns the sentence that explains this moment.
-pub fn callout(moment: &Moment) -> String {
-    if report::outcome(&moment.world) == GlobalOutcome::Split {
-        return why_split(moment);
-    }
-    if let Some(reason) = why_waiting(moment) {
-        return reason.to_owned();
-    }
-    why_decided(moment).unwrap_or_else(|| phase(moment).to_owned())
-}
-
-/// Explains why some nodes committed and others rolled back.
-fn why_split(moment: &Moment) -> String {
-    let dissenters = moment.databases.iter().filter(|database| moment.dissents(database));
-    let guessers: Vec<(NodeId, Decision)> =
-        dissenters.filter_map(|database| Some((database.id, database.past.guess?))).collect();
-
-    let (who, guess) = match guessers[..] {
-        [] if moment.databases.iter().any(|database| database.past.took_over) => {
-            return "Each side assumed that the other had crashed, and decided alone.".to_owned();
-        }
-        [] => return "The order committed in one place, and rolled back in another.".to_owned(),
-        [(node, guess)] => (name(moment, node), guess),
-        [(_, guess), ..] => (format!("{} databases", guessers.len()), guess),
-    };
-    format!("{who} stopped waiting and guessed “{}.” The guess was wrong.", guess.label())
-}
-
-/// Explains why rows are still locked, unless the protocol is just taking its course.
-fn why_waiting(moment: &Moment) -> Option<&'static str> {
-    let is_stranded = |database: &Database| {
-        let exchange = database.past.exchange;
-        let expects_message = exchange.is_some_and(|exchange| {
-            !exchange.is_vote() && matches!(exchange.fate, Fate::InFlight(_))
-        });
-        let is_waiting =
-            matches!(database.stage, Stage::InDoubt | Stage::PreCommitted | Stage::Blocked);
-        let is_abandoned = moment.is_coordinator_down() || moment.is_cut(COORDINATOR, database.id);
-        is_waiting && is_abandoned && !expects_message
-    };
-    let is_locked_while_down =
-        |database: &Database| database.is_locked && database.status == Status::Crashed;
-    let is_three_phase = moment.params().is_three_phase();
-
-    if moment.any_at(Stage::TakingOver) && !moment.any_at(Stage::Blocked) {
-        Some("Checkout is silent, so a database takes over.")
-    } else if moment.databases.iter().any(is_stranded) {
-        Some(match (is_three_phase, moment.any_at(Stage::Blocked)) {
-            (true, true) => "Without a majority, they can’t decide. The rows stay locked.",
-            (false, true) => "They voted yes, but only checkout can decide. The rows stay locked.",
-            (_, false) => "They voted yes, and now checkout is silent.",
-        })
-    } else if moment.databases.iter().any(is_locked_while_down) {
-        Some("A yes vote survives a crash. The row stays locked until recovery.")
-    } else {
-        None
-    }
-}
-
-/// Explains an outcome that didn't simply come from the votes.
-fn why_decided(moment: &Moment) -> Option<String> {
-    let pasts = || moment.databases.iter().map(|database| (database.id, &database.past));
-
-    if let Some((node, _)) = pasts().find(|(_, past)| past.took_over) {
-        return Some(format!("{} took over from checkout, and decided.", name(moment, node)));
-    }
-    if let Some((node, _)) = pasts().find_map(|(_, past)| past.informant) {
-        return Some(format!("{} knew the outcome, and told the others.", name(moment, node)));
-    }
-    if let Some((node, _)) = pasts().find(|(_, past)| past.voted_no) {
-        return Some(format!("{} voted no, so every database rolls back.", name(moment, node)));
-    }
-    if let Some(guess) = pasts().find_map(|(_, past)| past.guess) {
-        let is_confirmed =
-            !moment.is_coordinator_down() && moment.coordinator.state.outcome() == Some(guess);
-        let risk = if is_confirmed {
-            "This time, checkout agrees."
-        } else {
-            "Checkout’s log may disagree."
-        };
-        return Some(format!("“{}” was only a guess. {risk}", capitalize(guess.label())));
-    }
-
-    let has_restarted = moment.coordinator.was_down && !moment.is_coordinator_down();
-    let decision = moment.coordinator.state.outcome().filter(|_| has_restarted)?;
-    let reason = match decision {
-        Decision::Commit => "Checkout is back. Its log says “commit,” so the order can finish.",
-        Decision::Abort => "Checkout is back. Its log has no “commit,” so the order aborts.",
-    };
-    Some(reason.to_owned())
-}
-
-/// Says where a run without trouble is.
-fn phase(moment: &Moment) -> &'static str {
-    let has_begun = moment.databases.iter().any(|database| database.stage != Stage::Working);
-    let is_finished = moment.databases.iter().all(|database| !database.is_locked);
-
-    match moment.coordinator.state {
-        TxnState::Committed if is_finished => "Every vote was yes, so every database commits.",
-        TxnState::Committed => "Phase 2: checkout has logged “commit,” and announces it.",
-        TxnState::Aborted => "A vote didn’t arrive in time, so the order aborts.",
-        TxnState::PreCommitted => "Before any commit, each database learns that all voted yes.",
-        _ if moment.coordinator.outcome() == Some(Decision::Commit) => {
-            "Every vote is yes, so checkout writes “commit” to its log."
-        }
-        _ if has_begun => "Phase 1: each database locks its row, and votes.",
-        _ => "Phase 1: checkout asks each database to prepare.",
-    }
-}
-
 /// Returns the scene's text equivalent.
-pub fn description(moment: &Moment) -> String {
-    let condition = if moment.is_coordinator_down() { "is down" } else { "is up" };
-    let log = moment.logged_decision().map_or("no decision", Decision::label);
+pub fn description(moment: &Moment, explanation: &Explanation) -> String {
+    let mut sentences = vec![explanation.headline.clone()];
+    sentences.extend(explanation.callout.clone());
+    sentences.extend(moment.world.describe_faults());
 
-    let mut sentences =
-        vec![format!("Checkout, the coordinator, {condition}, and its log says “{log}.”")];
+    let log = moment.logged_decision().map_or("no decision", Decision::label);
+    sentences.push(format!("Checkout is the coordinator, and its log says “{log}.”"));
     for database in &moment.databases {
         let ([status, _], _) = status(moment, database);
         let status = status.trim_start_matches(['✓', '✗', ' ']);
         sentences.push(format!("{}’s status is “{status}.”", name(moment, database.id)));
     }
-    sentences.push(callout(moment));
     sentences.join(" ")
 }

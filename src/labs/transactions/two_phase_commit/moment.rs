@@ -3,10 +3,10 @@
 use hb_sim::protocol::{Cluster, Envelope, Event, EventKind, NodeId, Status};
 use hb_sim::{History, Micros};
 
-use crate::two_phase_commit::node::{Node, TxnState};
-use crate::two_phase_commit::note::{NoteKind, Reason};
-use crate::two_phase_commit::params::FIRST_DATABASE;
-use crate::two_phase_commit::{COORDINATOR, Decision, LockState, Message, Params, TwoPhaseCommit};
+use super::node::{Node, TxnState};
+use super::note::{NoteKind, Reason};
+use super::params::FIRST_DATABASE;
+use super::{COORDINATOR, Decision, LockState, Message, Params, TwoPhaseCommit, report};
 
 /// How far a database has come with the order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -69,7 +69,19 @@ pub struct Past {
     /// Whether it decided the outcome in the coordinator's place (3PC).
     pub took_over: bool,
     pub voted_no: bool,
-    was_blocked: bool,
+    /// Why it last found that it couldn't decide, if it has.
+    pub blocker: Option<Blocker>,
+}
+
+/// Why a database can neither commit nor roll back.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Blocker {
+    /// No node that responded knew the outcome.
+    NobodyKnows,
+    /// Too few nodes responded (3PC).
+    NoMajority,
+    /// It was down, and can reach no node that stayed up (3PC).
+    NoSurvivor,
 }
 
 /// A participant.
@@ -87,6 +99,8 @@ pub struct Moment {
     pub world: Cluster<TwoPhaseCommit>,
     pub coordinator: Node,
     pub databases: Vec<Database>,
+    /// Whether the coordinator's outcome needed no log record.
+    is_unlogged: bool,
 }
 
 impl Moment {
@@ -96,11 +110,18 @@ impl Moment {
         let world = history.world_at(at);
 
         let mut pasts = Pasts(vec![Past::default(); world.protocol().params().databases.into()]);
-        for entry in history.entries().iter().take(history.count_until(at)) {
+        for entry in history.entries_until(at) {
             pasts.record_event(&entry.event);
         }
         for (arrives_at, envelope) in world.in_flight() {
             pasts.record_message(envelope, Fate::InFlight(at.progress(envelope.sent, arrives_at)));
+        }
+
+        // Waiting for a survivor isn't blocking while there is one.
+        for (node, past) in (FIRST_DATABASE..).zip(&mut pasts.0) {
+            if past.blocker == Some(Blocker::NoSurvivor) && !report::has_no_survivor(&world, node) {
+                past.blocker = None;
+            }
         }
 
         let participants = world.states().filter(|node| node.id != COORDINATOR);
@@ -114,7 +135,10 @@ impl Moment {
         let databases = databases.collect();
         // Every cluster starts with the coordinator, so the fallback is unreachable.
         let coordinator = world.states().next().cloned().unwrap_or_else(|| Node::new(COORDINATOR));
-        Self { world, coordinator, databases }
+        let is_unlogged = history.notes_until(at).any(|(_, note)| {
+            matches!(note.kind, NoteKind::NoLogRecord | NoteKind::NothingToCommit)
+        });
+        Self { world, coordinator, databases, is_unlogged }
     }
 
     pub fn params(&self) -> &Params {
@@ -127,6 +151,10 @@ impl Moment {
 
     /// Returns the decision in the coordinator's log. A crash loses one that wasn't forced.
     pub fn logged_decision(&self) -> Option<Decision> {
+        if self.is_unlogged {
+            return None;
+        }
+
         let has_crashed = self.is_coordinator_down() || self.coordinator.was_down;
         let survives = |outcome: &Decision| self.params().variant.coordinator_forces(*outcome);
         self.coordinator.state.outcome().filter(|outcome| !has_crashed || survives(outcome))
@@ -177,12 +205,14 @@ impl Pasts {
 
         let Some((past, note)) = self.get_mut(event.node).zip(event.note.as_ref()) else { return };
         let (outcome, reason) = match &note.kind {
-            NoteKind::Finished(outcome, reason) => (Some(*outcome), reason),
+            NoteKind::Finished(outcome, reason)
+            | NoteKind::FinishedAsBackup(outcome, reason, _) => (Some(*outcome), reason),
             NoteKind::ForcedWrite(record, reason) => (record.outcome(), reason),
             other => return past.record_note(other),
         };
         match (reason, &event.kind) {
             (Reason::Heuristic | Reason::Manual, _) => past.guess = outcome,
+            (Reason::NonePreCommitted(_) | Reason::SomePreCommitted(_), _) => past.took_over = true,
             (Reason::Requested, EventKind::Received(envelope)) if envelope.from != COORDINATOR => {
                 past.informant = outcome.map(|outcome| (envelope.from, outcome));
             }
@@ -210,14 +240,12 @@ impl Past {
     fn record_note(&mut self, note: &NoteKind) {
         match note {
             NoteKind::Blocked(peers) => {
-                self.was_blocked = true;
+                self.blocker = Some(Blocker::NobodyKnows);
                 self.asked_in_vain.clone_from(peers);
             }
-            NoteKind::NoMajority(_) => self.was_blocked = true,
-            NoteKind::FinishedAsBackup(..) => self.took_over = true,
-            NoteKind::VotedNo
-            | NoteKind::UnknownTransaction
-            | NoteKind::RolledBackBeforeVote(_) => self.voted_no = true,
+            NoteKind::NoMajority(_) => self.blocker = Some(Blocker::NoMajority),
+            NoteKind::AwaitingSurvivor => self.blocker = Some(Blocker::NoSurvivor),
+            NoteKind::VotedNo | NoteKind::RolledBackBeforeVote(_) => self.voted_no = true,
             _ => {}
         }
     }
@@ -229,7 +257,7 @@ fn stage(node: &Node, past: &Past) -> Stage {
         (Some(outcome), _) if node.pending_write.is_some() => Stage::Finishing(outcome),
         (Some(outcome), _) => Stage::Finished(outcome),
         _ if node.state == TxnState::ReadOnly => Stage::ReadOnly,
-        _ if past.was_blocked => Stage::Blocked,
+        _ if past.blocker.is_some() => Stage::Blocked,
         _ if node.is_backup_coordinator => Stage::TakingOver,
         (None, LockState::PreCommitted) => Stage::PreCommitted,
         (None, LockState::InDoubt) => Stage::InDoubt,

@@ -1,0 +1,133 @@
+//! The words for each outcome.
+
+use hb_sim::protocol::{NodeId, Status};
+use hb_sim::{Explanation, capitalize};
+
+use super::invariants::{ATOMICITY, NON_BLOCKING};
+use super::moment::Blocker;
+use super::outcome::{Cause, Outcome, Phase, Standing};
+use super::{Decision, Params};
+
+impl Outcome {
+    /// Says where the order stands, with the cause in the callout.
+    pub fn explain(&self, params: &Params) -> Explanation {
+        Explanation {
+            headline: headline(&self.standing, params),
+            callout: self.cause.as_ref().map(|cause| callout(cause, params)),
+            // Once the order has ended well, the page reports earlier blocking separately.
+            violations: match self.standing {
+                Standing::Split { .. } => &[ATOMICITY],
+                Standing::InDoubt { was_blocked: true, .. } => &[NON_BLOCKING],
+                _ => &[],
+            },
+        }
+    }
+}
+
+fn headline(standing: &Standing, params: &Params) -> String {
+    match standing {
+        Standing::Split { committed, aborted } => format!(
+            "Split outcome: committed at {}, rolled back at {}.",
+            params.names(committed),
+            params.names(aborted)
+        ),
+        Standing::InDoubt { databases, is_coordinator_down, .. } => {
+            let names = params.names(databases);
+            let lead = if *is_coordinator_down { "The coordinator is down" } else { "In doubt" };
+            match databases.len() {
+                1 => {
+                    format!("{lead}: {names} has voted yes and can’t decide. Its row stays locked.")
+                }
+                _ => format!(
+                    "{lead}: {names} have voted yes and can’t decide. Their rows stay locked."
+                ),
+            }
+        }
+        Standing::Stopped(databases, status) => {
+            let end = if *status == Status::Paused { "the pause ends" } else { "restart" };
+            format!("The order’s rows in {} are unavailable until {end}.", params.names(databases))
+        }
+        Standing::Finished(decision) => {
+            format!("{} everywhere, and all locks are released.", capitalize(past_tense(*decision)))
+        }
+        Standing::Unblocked { decision, locked_ms, was_coordinator_down } => {
+            let verb = past_tense(*decision);
+            let reason =
+                if *was_coordinator_down { " because the coordinator was down" } else { "" };
+            format!("All databases {verb}. Rows were locked for {locked_ms} ms{reason}.")
+        }
+        Standing::Voting(databases) => {
+            format!("{} can still vote no.", capitalize(&params.names(databases)))
+        }
+        Standing::Logging => "The outcome is decided and being logged.".to_owned(),
+        Standing::Voted => "The votes are cast, but the order hasn’t finished.".to_owned(),
+    }
+}
+
+const fn past_tense(decision: Decision) -> &'static str {
+    match decision {
+        Decision::Commit => "committed",
+        Decision::Abort => "rolled back",
+    }
+}
+
+fn callout(cause: &Cause, params: &Params) -> String {
+    let name = |node: &NodeId| capitalize(&params.name(*node));
+    match cause {
+        Cause::WrongGuess(databases, guess) => {
+            let who = match &databases[..] {
+                [only] => name(only),
+                _ => format!("{} databases", databases.len()),
+            };
+            format!("{who} stopped waiting and guessed “{}.” The guess was wrong.", guess.label())
+        }
+        Cause::BothSidesDecided => {
+            "Each side assumed that the other had crashed, and decided alone.".to_owned()
+        }
+        Cause::TakingOver => "Checkout is silent, so a database takes over.".to_owned(),
+        Cause::Blocked(blocker) => format!("{} The rows stay locked.", describe_blocker(*blocker)),
+        Cause::Silence => "They voted yes, and now checkout is silent.".to_owned(),
+        Cause::LockSurvives => {
+            "A yes vote survives a crash. The row stays locked until recovery.".to_owned()
+        }
+        Cause::TookOver(node) => format!("{} took over from checkout, and decided.", name(node)),
+        Cause::Guess { decision, is_confirmed } => {
+            let risk = if *is_confirmed {
+                "This time, checkout agrees."
+            } else {
+                "Checkout’s log may disagree."
+            };
+            format!("“{}” was only a guess. {risk}", capitalize(decision.label()))
+        }
+        Cause::Informant(node) => format!("{} knew the outcome, and passed it on.", name(node)),
+        Cause::VotedNo(node) => format!("{} voted no, so every database rolls back.", name(node)),
+        Cause::Recovered(Decision::Commit) => {
+            "Checkout is back. Its log says “commit,” so the order can finish.".to_owned()
+        }
+        Cause::Recovered(Decision::Abort) => {
+            "Checkout is back. Its log has no “commit,” so the order aborts.".to_owned()
+        }
+        Cause::MissingVote => "A vote didn’t arrive in time, so the order aborts.".to_owned(),
+        Cause::AllReadOnly => "No database wrote anything, so there is no phase 2.".to_owned(),
+        Cause::Phase(phase) => describe_phase(*phase).to_owned(),
+    }
+}
+
+const fn describe_blocker(blocker: Blocker) -> &'static str {
+    match blocker {
+        Blocker::NobodyKnows => "They voted yes, but only checkout can decide.",
+        Blocker::NoMajority => "Without a majority, they can’t decide.",
+        Blocker::NoSurvivor => "Only a node that stayed up may decide.",
+    }
+}
+
+const fn describe_phase(phase: Phase) -> &'static str {
+    match phase {
+        Phase::Asking => "Phase 1: checkout asks each database to prepare.",
+        Phase::Voting => "Phase 1: each database locks its row, and votes.",
+        Phase::PreCommitting => "Before any commit, each database learns that all voted yes.",
+        Phase::Logging => "Every vote is yes, so checkout writes “commit” to its log.",
+        Phase::Announcing => "Phase 2: checkout has logged “commit,” and announces it.",
+        Phase::Done => "Every vote was yes, so every database commits.",
+    }
+}
