@@ -55,7 +55,7 @@ const SCENARIOS: &[Scenario] = &[
              PostgreSQL runs even if you ask for read uncommitted.",
         ),
     Scenario::new("read-skew", "Read skew").run("example=read-skew;level=read-committed").prompt(
-        "T1 counts €240, but the total is always €200. Switch to repeatable read, and step \
+        "T1 counts $240, but the total is always $200. Switch to repeatable read, and step \
          back in the “Row versions” view to see which versions T1 sees.",
     ),
     Scenario::new("lost-update", "Lost update")

@@ -5,9 +5,14 @@
 
 pub mod database;
 mod declaration;
+mod explanation;
+mod invariants;
 mod narration;
+mod outcome;
 pub mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 pub mod sql;
 #[cfg(test)]
 mod tests;

@@ -1,9 +1,10 @@
-//! Narration of statements, anomalies, and outcomes.
+//! Narration of statements and anomalies, and the formats of rows.
 
-use super::database::{Anomaly, Database, Dependency, DependencyKind, Response, Status};
-use super::sql::{Row, Schedule, Table, Value};
-use super::world::{Event, Isolation, Step};
-use hb_sim::{capitalize, join_names};
+use super::database::{Anomaly, Dependency, DependencyKind, Response};
+use super::params::Example;
+use super::sql::{Row, Schedule, Table, Value, Variables};
+use super::world::{Event, Step};
+use hb_sim::join_names;
 
 /// Narrates a turn, with a sentence for each statement that ran.
 pub(super) fn describe_event(schedule: &Schedule, event: &Event) -> String {
@@ -29,75 +30,6 @@ pub(super) fn describe_event(schedule: &Schedule, event: &Event) -> String {
     event.steps.iter().map(describe).collect::<Vec<_>>().join(" ")
 }
 
-/// Reports the most important fact so far: an anomaly, an abort, the result, or the last statement.
-pub(super) fn outcome(world: &Isolation) -> String {
-    let database = world.database();
-    let contents = describe_contents(database);
-    if let Some(anomaly) = database.anomaly() {
-        return format!("{}. {contents}", capitalize(&describe_anomaly(&anomaly)));
-    }
-
-    let has_ended = database.transactions().all(|txn| !database.is_active(txn));
-    let verdict = if has_ended { "No anomaly: " } else { "" };
-    for txn in database.transactions() {
-        if let Status::Aborted(failure) = database.status(txn) {
-            let retry = if failure.is_transient() { ", so it must retry" } else { "" };
-            return format!("{verdict}{txn} was aborted because {failure}{retry}. {contents}");
-        }
-    }
-
-    if !has_ended {
-        let Some(Step { txn, response, .. }) = world.steps().last() else { return advice(world) };
-        return format!("{txn} {}. {}", describe_response(response), advice(world));
-    }
-
-    match &database.serial_order()[..] {
-        [] => format!("Nothing committed. {contents}"),
-        [only] => format!("{verdict}only {only} committed. {contents}"),
-        _ if ran_serially(world) => format!(
-            "{verdict}the transactions never overlapped. Start over and alternate between them."
-        ),
-        order => format!(
-            "{verdict}the result is the same as running {}. {contents}",
-            join(order, ", then ")
-        ),
-    }
-}
-
-/// Returns a sentence that lists the committed rows.
-fn describe_contents(database: &Database) -> String {
-    match &database.rows()[..] {
-        [only] => format!("The table has {}.", format_rows(only)),
-        all => format!("The tables have {}.", format_tables(database.tables(), all)),
-    }
-}
-
-/// Returns whether each session has one transaction, and each of those ran without interruption.
-fn ran_serially(world: &Isolation) -> bool {
-    let transaction_count = world.database().transactions().count();
-    let run_count = world.steps().chunk_by(|step, next| step.txn == next.txn).count();
-
-    run_count == transaction_count
-        && world.steps().iter().all(|step| !step.resumed)
-        && world.schedule().sessions().len() == transaction_count
-}
-
-/// Suggests what to run next in an unfinished schedule.
-fn advice(world: &Isolation) -> String {
-    let mut ready = world.schedule().sessions();
-    ready.retain(|session| world.next_statement(*session).is_some());
-
-    let (started, unstarted): (Vec<&_>, Vec<_>) =
-        ready.iter().partition(|session| world.turns().contains(session));
-    match (&started[..], &unstarted[..]) {
-        ([], []) => "The schedule ends with a transaction still open.".to_owned(),
-        ([open], [next, ..]) => {
-            format!("Run {next}’s first statement now, so that it overlaps with {open}.")
-        }
-        _ => format!("Run the next statement of {}.", join(&ready, " or ")),
-    }
-}
-
 /// Names an anomaly and lists its dependencies, without a capital or a final period.
 pub(super) fn describe_anomaly(Anomaly { name, edges }: &Anomaly) -> String {
     let clauses: Vec<_> = edges.iter().map(describe_dependency).collect();
@@ -119,7 +51,7 @@ pub(super) fn describe_dependency(Dependency { from, to, kind, row }: &Dependenc
 }
 
 /// Describes a response as a verb phrase, whose subject is the transaction.
-fn describe_response(response: &Response) -> String {
+pub(super) fn describe_response(response: &Response) -> String {
     match response {
         Response::Rows(rows) => format!("reads {}", format_rows(rows)),
         Response::Changed(1) => "changes 1 row".to_owned(),
@@ -176,4 +108,23 @@ pub(super) fn format_tables(tables: &[Table], rows: &[Vec<Row>]) -> String {
 pub(super) fn join(items: impl IntoIterator<Item: ToString>, separator: &str) -> String {
     let items: Vec<_> = items.into_iter().map(|item| item.to_string()).collect();
     items.join(separator)
+}
+
+/// Formats a row by its last column, which is the one that the examples change.
+pub(super) fn contents(example: Option<Example>, row: &Row) -> String {
+    let value = row.last().map(format_value).unwrap_or_default();
+    match example {
+        None => value,
+        Some(Example::Recheck) => format!("{value} left"),
+        Some(Example::Phantom) => format!("Room {value}"),
+        Some(_) => match value.strip_prefix('−') {
+            Some(debt) => format!("−${debt}"),
+            None => format!("${value}"),
+        },
+    }
+}
+
+/// Formats the sum of some rows.
+pub(super) fn total(example: Option<Example>, rows: &[Row]) -> String {
+    contents(example, &vec![Value::Number(Variables::of(rows).sum)])
 }

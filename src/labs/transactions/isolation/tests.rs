@@ -8,7 +8,7 @@ use super::declaration::Metric;
 use super::sql::{Schedule, Session, TxnId};
 use super::world::with_turns;
 use super::{Isolation, Level};
-use hb_sim::{History, World};
+use hb_sim::{DynHistory, History, InvariantStatus, Micros};
 
 hb_test_support::lab_helpers!(Isolation);
 
@@ -21,7 +21,7 @@ fn outcome(sql: &str, link: &str) -> String {
 /// Returns the outcome of a schedule, run with the settings in `link`.
 fn outcome_as_written(sql: &str, link: &str) -> String {
     let run = parse_run(link).with_input(sql).unwrap();
-    History::<Isolation>::simulate(&run).last().outcome().unwrap()
+    History::<Isolation>::simulate(&run).headline(Micros::END).unwrap()
 }
 
 #[test]
@@ -42,6 +42,22 @@ fn each_anomaly_appears_until_the_level_that_prevents_it() {
             assert_eq!(found.map(|anomaly| anomaly.name), expected, "{link}");
         }
     }
+}
+
+#[test]
+fn only_overlapping_transactions_test_serializability() {
+    let status = |link| invariant_status(link, "serializable");
+    let serial = "written-order=off;do=1s:run:n1,2s:run:n1,3s:run:n1,4s:run:n2,5s:run:n2,6s:run:n2";
+
+    assert_eq!(status(serial), InvariantStatus::NotTested);
+    assert_eq!(status("scenario=write-skew"), InvariantStatus::Violated);
+    assert_eq!(status("scenario=write-skew;level=serializable"), InvariantStatus::Holds);
+}
+
+#[test]
+fn write_skew_does_not_need_both_reads_to_come_first() {
+    let link = "written-order=off;do=1s:run:n1,2s:run:n1,3s:run:n2,4s:run:n1,5s:run:n2,6s:run:n2";
+    assert_eq!(explanation_of(link).callout.unwrap(), "Write skew: neither saw the other’s write.");
 }
 
 #[test]

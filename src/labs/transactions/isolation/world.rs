@@ -3,22 +3,21 @@
 //! A blocked client takes the turns that it missed as soon as it resumes, so any interleaving can
 //! be replayed at any isolation level.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use serde::Serialize;
 
 use super::database::{Database, Response};
 use super::declaration::{LAB, Metric, RUN};
-use super::narration;
+use super::outcome::Outcome;
 use super::params::{self, EXAMPLE, Example, FOR_UPDATE, LEVEL, WRITTEN_ORDER};
 use super::sql::{Context, Row, Schedule, Session, TxnId, Variables};
+use super::{invariants, narration};
 use hb_sim::{
-    Action, Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Run, World,
-    violated,
+    Action, Config, EventClass, Explanation, History, Importance, Lab, Micros, Property, Queue,
+    Run, World,
 };
-
-/// The ID of the lab's invariant.
-pub(super) const SERIALIZABLE: &str = "serializable";
 
 /// The simulation state of the `isolation` lab.
 #[derive(Clone, Debug)]
@@ -111,6 +110,13 @@ impl Isolation {
     pub fn current_transaction(&self, session: Session) -> TxnId {
         let mut sent = self.steps.iter().map(|step| step.txn);
         sent.rfind(|txn| txn.session == session).unwrap_or(TxnId { session, index: 0 })
+    }
+
+    /// Returns whether a transaction has had to wait, or has gone on after another's statement.
+    pub fn has_overlap(&self) -> bool {
+        let transactions: BTreeSet<TxnId> = self.steps.iter().map(|step| step.txn).collect();
+        let stretches = self.steps.chunk_by(|step, next| step.txn == next.txn).count();
+        stretches > transactions.len() || self.steps.iter().any(|step| step.resumed)
     }
 
     /// Gives a session a turn, and then runs statements until no client can go on.
@@ -215,6 +221,14 @@ impl World for Isolation {
         Some(self.take_turn(session))
     }
 
+    /// A blocked session can take its turn later, but one with no statement left can't.
+    fn can_apply(&self, action: &Action) -> bool {
+        self.schedule.sessions().into_iter().any(|session| {
+            let turns = self.turns.iter().filter(|turn| **turn == session).count();
+            session.number() == action.on.node() && turns < self.schedule.lines_of(session).count()
+        })
+    }
+
     fn describe(&self, event: &Event) -> String {
         narration::describe_event(&self.schedule, event)
     }
@@ -230,19 +244,12 @@ impl World for Isolation {
         }
     }
 
-    fn outcome(&self) -> Option<String> {
-        Some(narration::outcome(self))
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain(&history.world_at(at)))
     }
 
     fn properties() -> &'static [Property<Self>] {
-        INVARIANTS
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        match history.world_at(at).database.anomaly() {
-            Some(_) => &[SERIALIZABLE],
-            None => &[],
-        }
+        invariants::ALL
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
@@ -263,13 +270,3 @@ impl World for Isolation {
         })
     }
 }
-
-const INVARIANTS: &[Property<Isolation>] = &[Property::new(SERIALIZABLE, "Serializable")
-    .description(
-        "The committed transactions have no dependency cycle and read nothing that was rolled \
-         back.",
-    )
-    .check(|world| match world.database.anomaly() {
-        Some(anomaly) => violated(narration::describe_anomaly(&anomaly)),
-        None => Ok(()),
-    })];

@@ -1,4 +1,4 @@
--- T1 deposits €900 by mistake and rolls back.
+-- T1 deposits $900 by mistake and rolls back.
 CREATE TABLE accounts (id int PRIMARY KEY, balance int);
 INSERT INTO accounts VALUES (1, 100);
 T1: BEGIN;

@@ -1,4 +1,4 @@
--- Deposits of €10 and €20 should leave €130.
+-- Deposits of $10 and $20 should leave $130.
 CREATE TABLE accounts (id int PRIMARY KEY, balance int);
 INSERT INTO accounts VALUES (1, 100);
 T1: BEGIN;

@@ -1,4 +1,4 @@
--- T1 adds up both accounts while T2 transfers €40.
+-- T1 adds up both accounts while T2 transfers $40.
 CREATE TABLE accounts (id int PRIMARY KEY, balance int);
 INSERT INTO accounts VALUES (1, 100), (2, 100);
 T1: BEGIN;

@@ -1,4 +1,4 @@
--- Each withdraws €150 if the two accounts cover it.
+-- Each withdraws $150 if the two accounts cover it.
 CREATE TABLE accounts (id int PRIMARY KEY, balance int);
 INSERT INTO accounts VALUES (1, 100), (2, 100);
 T1: BEGIN;

@@ -15,10 +15,11 @@ use hb_sim::{History, Micros, capitalize};
 
 use self::layout::{Layout, MAX_ROWS};
 use self::moment::{Access, Client, Moment};
-use super::Isolation;
 use super::database::{RowName, Status};
+use super::outcome::Outcome;
 use super::params::Example;
 use super::sql::{Row, Session, TxnId};
+use super::{Isolation, narration};
 
 /// The font size that `text_width` measures.
 const LABEL_SIZE: f64 = 13.0;
@@ -31,13 +32,14 @@ const RULE_DROP: f64 = 16.0;
 pub fn draw(history: &History<Isolation>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.world_at(at);
     let moment = Moment::new(&world);
+    let explanation = Outcome::of(&world).explain(&world);
 
     // A row that is inserted later has its place from the start, so that the others hold still.
     let mut rows = moment::row_names(history.last().database(), MAX_ROWS);
     let hidden_rows = rows.split_off(rows.len().min(MAX_ROWS));
 
     let mut painter = Painter {
-        scene: Scene::new(canvas, wording::description(&moment)),
+        scene: Scene::new(canvas, wording::description(&moment, &explanation)),
         layout: Layout { canvas, rows: rows.len(), clients: moment.clients.len() },
         moment: &moment,
         example: world.example(),
@@ -51,7 +53,9 @@ pub fn draw(history: &History<Isolation>, at: Micros, canvas: Canvas) -> Scene {
         painter.client(index, client);
         painter.accesses(index, client);
     }
-    painter.callout();
+    if let Some(text) = &explanation.callout {
+        painter.callout(text);
+    }
     painter.scene
 }
 
@@ -104,7 +108,7 @@ impl Painter<'_> {
             Example::WriteSkew | Example::ReadSkew | Example::Deadlock => self.total(),
             Example::LostUpdate if self.moment.anomaly.is_some() => {
                 let anchor = self.layout.row(0).right_center().offset(10.0, 0.0);
-                let label = Label::new("Should be €130", anchor, Tone::Red);
+                let label = Label::new("Should be $130", anchor, Tone::Red);
                 self.scene.add("expected", label.align(Align::Start));
             }
             _ => {}
@@ -123,7 +127,7 @@ impl Painter<'_> {
     /// Draws the sum of the accounts. For the withdrawals, it's what the rule is about.
     fn total(&mut self) {
         let bounds = self.layout.total();
-        let sum = wording::total(self.example, &self.moment.database.rows().concat());
+        let sum = narration::total(self.example, &self.moment.database.rows().concat());
         self.scene.add("total/name", Label::new("Total", self.heading(bounds), Tone::Ink));
 
         if self.rows.len() == MAX_ROWS {
@@ -138,7 +142,7 @@ impl Painter<'_> {
         if has_rule {
             let corner = Point::new(bounds.right, self.layout.cylinder().center().y);
             let rule = self.layout.canvas.pick(
-                Label::note("Rule: total must stay ≥ €0", corner).align(Align::End),
+                Label::note("Rule: total must stay ≥ $0", corner).align(Align::End),
                 Label::note("Must not be negative", bounds.below(RULE_DROP)),
             );
             self.scene.add("total/rule", rule);
@@ -184,7 +188,7 @@ impl Painter<'_> {
         let Some(version) = self.moment.committed(row) else {
             return value_cell("No row", bounds, Tone::Gray).dashed();
         };
-        let contents = wording::contents(self.example, &version.row);
+        let contents = narration::contents(self.example, &version.row);
 
         // Either account may be overdrawn, so there it's the total that is wrong.
         if self.moment.is_corrupted(row) && self.example != Some(Example::WriteSkew) {
@@ -291,7 +295,7 @@ impl Painter<'_> {
                     self.label_write(&key, client.txn, contents, route);
                 }
                 Access::Read(contents) if is_only_reader => {
-                    let text = wording::contents(self.example, contents);
+                    let text = narration::contents(self.example, contents);
                     let pill = Pill::new(text, route.point_at(0.5), tone_of(client.txn));
                     self.scene.add_first_that_fits(format!("{key}/value"), [pill]);
                 }
@@ -325,13 +329,10 @@ impl Painter<'_> {
         self.scene.add_first_that_fits(format!("{key}/value"), pills);
     }
 
-    fn callout(&mut self) {
-        let text = wording::callout(self.moment);
-        if !text.is_empty() {
-            let width = self.layout.canvas.pick(330.0, 600.0);
-            let callout = Callout::new(&text, self.layout.callout(), width);
-            self.scene.add_first_that_fits("callout", [callout]);
-        }
+    fn callout(&mut self, text: &str) {
+        let width = self.layout.canvas.pick(330.0, 600.0);
+        let callout = Callout::new(text, self.layout.callout(), width);
+        self.scene.add_first_that_fits("callout", [callout]);
     }
 }
 

@@ -9,7 +9,6 @@ use crate::isolation::world::Step;
 
 /// One moment of a run.
 pub(super) struct Moment<'a> {
-    pub world: &'a Isolation,
     pub database: &'a Database,
     pub clients: Vec<Client<'a>>,
     pub anomaly: Option<Anomaly>,
@@ -40,7 +39,7 @@ impl<'a> Moment<'a> {
     pub fn new(world: &'a Isolation) -> Self {
         let sessions = world.schedule().sessions();
         let clients = sessions.into_iter().map(|session| Client::new(world, session)).collect();
-        Self { world, database: world.database(), clients, anomaly: world.database().anomaly() }
+        Self { database: world.database(), clients, anomaly: world.database().anomaly() }
     }
 
     /// Returns whether every transaction has committed or been undone.

@@ -54,23 +54,23 @@ fn the_readers_own_sql_fits() {
 
 #[test]
 fn a_row_changes_only_when_its_writer_commits() {
-    assert_eq!(text("scenario=write-skew;at=4s", "row/0"), "€100");
-    assert_eq!(text("scenario=write-skew;at=4s", "T1/row/0/value"), "Set to −€50");
-    assert_eq!(text("scenario=write-skew;at=5s", "row/0"), "−€50");
+    assert_eq!(text("scenario=write-skew;at=4s", "row/0"), "$100");
+    assert_eq!(text("scenario=write-skew;at=4s", "T1/row/0/value"), "Set to −$50");
+    assert_eq!(text("scenario=write-skew;at=5s", "row/0"), "−$50");
 }
 
 #[test]
 fn the_total_is_marked_once_the_result_is_known() {
-    assert_eq!(text("scenario=write-skew;at=5s", "total"), "€50");
-    assert_eq!(text("scenario=write-skew", "total"), "✗ −€100");
-    assert_eq!(text("scenario=write-skew;level=serializable", "total"), "✓ €50");
+    assert_eq!(text("scenario=write-skew;at=5s", "total"), "$50");
+    assert_eq!(text("scenario=write-skew", "total"), "✗ −$100");
+    assert_eq!(text("scenario=write-skew;level=serializable", "total"), "✓ $50");
 }
 
 #[test]
 fn an_anomaly_marks_what_it_got_wrong() {
-    assert_eq!(text("scenario=lost-update", "row/0"), "✗ €120");
-    assert_eq!(text("scenario=read-skew", "T1/read"), "✗ Read €100 + €140 = €240");
-    assert_eq!(text("scenario=read-skew", "row/1"), "€140");
+    assert_eq!(text("scenario=lost-update", "row/0"), "✗ $120");
+    assert_eq!(text("scenario=read-skew", "T1/read"), "✗ Read $100 + $140 = $240");
+    assert_eq!(text("scenario=read-skew", "row/1"), "$140");
 }
 
 #[test]
