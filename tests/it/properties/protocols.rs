@@ -91,7 +91,7 @@ proptest! {
         );
     }
 
-    /// With one key per payment, stored permanently with the balance, Ada pays once and every
+    /// With one key per payment, stored permanently with the balance, Ana pays once and every
     /// confirmation is true under crashes, loss, and duplication. A bank that doesn't compare
     /// requests may confirm the wrong amount.
     #[test]

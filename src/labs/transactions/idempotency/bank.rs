@@ -20,7 +20,7 @@ const DOWNTIME: Micros = Micros::from_millis(100);
 /// The bank's state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Bank {
-    /// The completed payments from Ada to Ben, in order.
+    /// The completed payments from Ana to Ben, in order.
     pub payments: Vec<Payment>,
     /// The stored idempotency keys.
     pub keys: BTreeMap<Key, KeyRecord>,
@@ -35,14 +35,31 @@ pub struct Bank {
 pub struct Payment {
     /// The attempt that requested the payment.
     pub attempt: u8,
-    /// The amount in euros.
+    /// The amount in dollars.
     pub amount: i64,
+    /// Why the bank treated the request as new.
+    pub miss: Miss,
+}
+
+/// Why the bank didn't recognize a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Miss {
+    /// No key was looked up.
+    NoKey,
+    /// The key store was down.
+    Outage,
+    /// The key was stored, but too long ago.
+    Expired,
+    /// Another request with this key was in progress, and hadn't stored it yet.
+    Race,
+    /// The bank had no trace of this key.
+    Absent,
 }
 
 /// The data stored with an idempotency key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct KeyRecord {
-    /// The requested amount in euros.
+    /// The requested amount in dollars.
     pub amount: i64,
     /// When the key was stored, by the bank's clock.
     pub stored_at: Reading,
@@ -55,6 +72,8 @@ pub struct Job {
     pub request: Request,
     /// The current processing step.
     pub step: Step,
+    /// The result of the lookup, once it has missed.
+    pub miss: Miss,
 }
 
 /// A step in processing a request.
@@ -83,7 +102,7 @@ pub(super) fn on_request(
         None => (Step::Pay, Note::PaymentStarted(request.amount)),
     };
 
-    start_step(bank, id, Job { request, step }, ctx);
+    start_step(bank, id, Job { request, step, miss: Miss::NoKey }, ctx);
     note
 }
 
@@ -119,11 +138,10 @@ impl Payments {
         ctx: &mut Context<'_, Self>,
     ) -> Note {
         let request = job.request;
-        let pay_job = Job { step: Step::Pay, ..job };
 
         if self.is_key_store_down(ctx) {
             if self.params.fail_open {
-                start_step(bank, id, pay_job, ctx);
+                start_step(bank, id, Job { request, step: Step::Pay, miss: Miss::Outage }, ctx);
                 return Note::FailedOpen(key);
             }
             respond(request, Response::Unavailable, ctx);
@@ -149,11 +167,12 @@ impl Payments {
                 Note::KeyFound(key)
             }
             None => {
-                let next = match self.params.key_storage {
-                    KeyStorage::BeforePayment => Job { step: Step::StoreKey, ..job },
-                    KeyStorage::SameTransaction | KeyStorage::AfterPayment => pay_job,
+                let step = match self.params.key_storage {
+                    KeyStorage::BeforePayment => Step::StoreKey,
+                    KeyStorage::SameTransaction | KeyStorage::AfterPayment => Step::Pay,
                 };
-                start_step(bank, id, next, ctx);
+                let miss = why_missing(bank, key);
+                start_step(bank, id, Job { request, step, miss }, ctx);
                 Note::KeyNotFound(key)
             }
         }
@@ -179,7 +198,7 @@ impl Payments {
             return Note::RolledBack(amount);
         }
 
-        bank.payments.push(Payment { attempt, amount });
+        bank.payments.push(Payment { attempt, amount, miss: job.miss });
         let balance = balance(bank);
         if !crashes {
             match storage {
@@ -253,6 +272,19 @@ impl Payments {
         ctx.schedule_fault(&faults::CRASH, Micros::ZERO);
         ctx.schedule_fault(&faults::RESTART, DOWNTIME);
         true
+    }
+}
+
+/// Returns why a lookup in an available key store has just missed `key`.
+fn why_missing(bank: &Bank, key: Key) -> Miss {
+    let is_ahead =
+        |job: &Job| job.request.key == Some(key) && matches!(job.step, Step::Pay | Step::StoreKey);
+    if bank.keys.contains_key(&key) {
+        Miss::Expired
+    } else if bank.jobs.values().any(is_ahead) {
+        Miss::Race
+    } else {
+        Miss::Absent
     }
 }
 

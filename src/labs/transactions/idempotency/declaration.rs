@@ -2,32 +2,39 @@
 
 use super::params;
 use super::protocol::Payments;
-use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
+use hb_sim::protocol::faults;
+use hb_sim::{ActionKind, Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The idempotency keys lab.
 pub static LAB: Lab = Lab {
     question: "The payment request timed out. Is it safe to retry?",
+    version: 2,
     parameters: params::PARAMETERS,
     key_parameters: &[params::KEY.id()],
+    actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     references: REFERENCES,
     ..Lab::for_protocol::<Payments>(
         "idempotency",
         "Idempotency keys",
-        "Ada pays €30, the bank’s response is lost, and her phone retries. Check her balance with \
+        "Ana pays $30, the bank’s response is lost, and her phone retries. Check her balance with \
          and without an idempotency key. Then crash the bank mid-payment, race two requests, or \
          take the key store down.",
     )
 };
 
+/// The standard faults, except a clock jump. The key store has no clock of its own, so the bank's
+/// clock times its outage, and a jump would start or end one.
+const ACTIONS: &[ActionKind] = &faults::except::<19>(&[], &[faults::SKEW]);
+
 /// All scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("lost-response", "Lost response").prompt(
-        "Ada meant to pay €30: check her balance, then give the payment an idempotency key.",
+        "Ana meant to pay $30: check her balance, then give the payment an idempotency key.",
     ),
     Scenario::new("new-key", "New key for each attempt").run("key=attempt").prompt(
-        "Every request has a key, but Ada still pays twice: look at the key in the second \
+        "Every request has a key, but Ana still pays twice: look at the key in the second \
          request.",
     ),
     Scenario::new("crash-before-key", "Crash before storing the key")
@@ -48,7 +55,7 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("other-amount", "Same key, different amount")
         .run("key=payment;change-amount=on")
         .prompt(
-            "The retry reuses the key but asks for €50: see how the bank responds, then turn off \
+            "The retry reuses the key but asks for $50: see how the bank responds, then turn off \
              the payload check.",
         ),
     Scenario::new("key-store-outage", "Key store outage")
@@ -82,8 +89,8 @@ choices! {
     pub enum Metric {
         /// How many times the bank moved the money.
         Payments = ("payments", "Payments"),
-        /// What remains of her €100.
-        Balance = ("balance", "Ada’s balance (€)"),
+        /// What remains of her $100.
+        Balance = ("balance", "Ana’s balance ($)"),
         /// 1 if the money moved more than once. The mean over many runs is the probability.
         DuplicatePayment = ("duplicate-payment", "Duplicate payment"),
         /// 1 if the phone confirms a payment that wasn’t made.

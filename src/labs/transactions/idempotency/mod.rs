@@ -2,15 +2,20 @@
 //! and without an idempotency key.
 //!
 //! `protocol` defines the phone and the messages, `bank` processes payments and stores keys, and
-//! `report` derives the invariants and metrics. `scene` draws a run.
+//! `report` derives the balance and metrics. `scene` draws a run.
 
 mod bank;
 mod declaration;
+mod explanation;
+mod invariants;
 mod note;
+mod outcome;
 mod params;
 mod protocol;
+#[cfg(test)]
+mod random_tests;
 mod report;
-mod scene;
+pub mod scene;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

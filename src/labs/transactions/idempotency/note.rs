@@ -4,9 +4,9 @@ use serde::Serialize;
 
 use super::params::{Key, key_label};
 use super::protocol::Response;
-use super::report::euros;
+use hb_sim::prose::dollars;
 
-/// A record of what a node did. Amounts are in euros.
+/// A record of what a node did. Amounts are in dollars.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Note {
     /// The phone sent a request. Includes the attempt, amount, key, and whether the previous
@@ -65,7 +65,7 @@ impl Note {
             }
             Self::LookupStarted(key) => format!("looks up {}", key_label(key)),
             Self::PaymentStarted(amount) => {
-                format!("has no key to look up, so it starts paying €{amount}")
+                format!("has no key to look up, so it starts paying ${amount}")
             }
             Self::KeyNotFound(key) => {
                 format!("doesn’t find {} and starts the payment", key_label(key))
@@ -79,7 +79,7 @@ impl Note {
                 key_label(key)
             ),
             Self::PayloadMismatch(key, original, requested) => format!(
-                "rejects the request: {} was used for €{original}, not €{requested}",
+                "rejects the request: {} was used for ${original}, not ${requested}",
                 key_label(key)
             ),
             Self::FailedClosed(key) => {
@@ -90,16 +90,16 @@ impl Note {
             }
             Self::KeyNotStored(key) => format!("can’t store {}", key_label(key)),
             Self::Paid(amount, balance) => {
-                format!("transfers €{amount} to Ben; Ada has {}", euros(balance))
+                format!("transfers ${amount} to Ben; Ana has {}", dollars(balance))
             }
             Self::PaidAndStored(amount, balance, key) => format!(
-                "transfers €{amount} to Ben and stores {} in one transaction; Ada has {}",
+                "transfers ${amount} to Ben and stores {} in one transaction; Ana has {}",
                 key_label(key),
-                euros(balance)
+                dollars(balance)
             ),
             Self::KeyStored(key) => format!("stores {}", key_label(key)),
             Self::RolledBack(amount) => {
-                format!("crashes before the commit: the €{amount} transfer rolls back")
+                format!("crashes before the commit: the ${amount} transfer rolls back")
             }
             Self::Resumed => "continues its work".to_owned(),
             Self::Ignored => "ignores it".to_owned(),
@@ -116,8 +116,8 @@ fn describe_request(attempt: u8, amount: i64, key: Option<Key>, is_same_key: boo
     };
 
     match attempt {
-        1 => format!("asks the bank to pay Ben €{amount}, {key_phrase}"),
-        _ => format!("retries (attempt {attempt}): €{amount} to Ben, {key_phrase}"),
+        1 => format!("asks the bank to pay Ben ${amount}, {key_phrase}"),
+        _ => format!("retries (attempt {attempt}): ${amount} to Ben, {key_phrase}"),
     }
 }
 

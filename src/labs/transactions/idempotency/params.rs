@@ -3,11 +3,11 @@
 use hb_sim::protocol::network;
 use hb_sim::{Config, Micros, Parameter, choices, parameters};
 
-/// Ada's balance at the start of a run, in euros.
+/// Ana's balance at the start of a run, in dollars.
 pub const OPENING_BALANCE: i64 = 100;
-/// The amount Ada intends to pay, in euros.
+/// The amount Ana intends to pay, in dollars.
 const AMOUNT: i64 = 30;
-/// The amount that a buggy phone sends in its retries, in euros.
+/// The amount that a buggy phone sends in its retries, in dollars.
 const OTHER_AMOUNT: i64 = 50;
 
 /// An idempotency key. Key 81 is displayed as `t-81`.
@@ -62,7 +62,7 @@ impl Params {
         }
     }
 
-    /// Returns the amount the phone requests in an attempt, in euros.
+    /// Returns the amount the phone requests in an attempt, in dollars.
     pub const fn amount(&self, attempt: u8) -> i64 {
         if self.changes_amount && attempt > 1 { OTHER_AMOUNT } else { AMOUNT }
     }
@@ -92,7 +92,7 @@ parameters! {
         .help("How long the phone waits for a response before it retries.");
     ATTEMPTS: u8 = Parameter::count("attempts", "Max attempts", (1, 5), 3)
         .help("The phone gives up after this many attempts.");
-    CHANGE_AMOUNT: bool = Parameter::switch("change-amount", "Retry with €50", false)
+    CHANGE_AMOUNT: bool = Parameter::switch("change-amount", "Retry with $50", false)
         .help("Simulates a bug: the phone’s retries carry a different amount.");
     STORE: KeyStorage =
         Parameter::choice("store", "Key storage", KeyStorage::SameTransaction.as_default())

@@ -6,13 +6,14 @@ use serde::Serialize;
 use super::bank::{Bank, on_request, resume_jobs};
 use super::declaration::LAB;
 use super::note::Note;
+use super::outcome::Outcome;
 use super::params::{Key, Params, key_label};
-use super::{Metric, report};
+use super::{Metric, invariants, report};
 use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol};
-use hb_sim::{Config, History, Lab, Micros, Property, Random};
+use hb_sim::{Config, Explanation, History, Lab, Micros, Property, Random};
 
-/// The node ID of Ada's phone.
+/// The node ID of Ana's phone.
 pub const PHONE: NodeId = 1;
 /// The node ID of the bank.
 pub const BANK: NodeId = 2;
@@ -44,7 +45,7 @@ pub enum Node {
 pub struct Phone {
     /// The number of attempts so far.
     pub attempts: u8,
-    /// The response shown to the user, and the amount in euros that its request asked for.
+    /// The response shown to the user, and the amount in dollars that its request asked for.
     pub displayed: Option<(Response, i64)>,
     /// Whether the phone gave up without a response.
     pub gave_up: bool,
@@ -55,7 +56,7 @@ pub struct Phone {
 pub struct Request {
     /// The 1-based attempt number.
     pub attempt: u8,
-    /// The amount to pay Ben, in euros.
+    /// The amount to pay Ben, in dollars.
     pub amount: i64,
     /// The idempotency key, if any.
     pub key: Option<Key>,
@@ -216,7 +217,7 @@ impl Protocol for Payments {
         match message {
             Message::Pay(request) => {
                 let key = request.key.map(|key| format!(", {}", key_label(key)));
-                let text = format!("pay €{}{}", request.amount, key.unwrap_or_default());
+                let text = format!("pay ${}{}", request.amount, key.unwrap_or_default());
                 Label::request(text).attempt(request.attempt.into())
             }
             Message::Response(_, Response::Done | Response::Replayed) => Label::reply("done"),
@@ -258,18 +259,11 @@ impl Protocol for Payments {
     }
 
     fn properties() -> &'static [Property<Cluster<Self>>] {
-        report::INVARIANTS
+        invariants::ALL
     }
 
-    fn explained_violations(
-        history: &History<Cluster<Self>>,
-        at: Micros,
-    ) -> &'static [&'static str] {
-        report::covered_invariants(&history.world_at(at))
-    }
-
-    fn outcome(cluster: &Cluster<Self>) -> Option<String> {
-        Some(report::outcome(cluster))
+    fn explain(history: &History<Cluster<Self>>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain())
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {

@@ -8,7 +8,7 @@ use hb_sim::{History, Micros};
 
 hb_test_support::lab_helpers!(Cluster<Payments>);
 
-/// Returns Ada's balance in euros at the given time.
+/// Returns Ana's balance in dollars at the given time.
 fn balance(history: &History<Cluster<Payments>>, micros: u64) -> f64 {
     report::metric(&history.world_at(Micros(micros)), Metric::Balance).unwrap()
 }
@@ -41,5 +41,33 @@ fn model_checker_finds_double_payment_with_separate_store() {
 
         let found = matches!(search.status(), CheckStatus::Violated(_));
         assert_eq!(found, expect_violation, "{store}: {:?}", search.status());
+    }
+}
+
+#[test]
+fn a_network_copy_is_not_called_a_retry() {
+    let link = "key=attempt;store=after;lost-responses=0;do=5ms:duplicate:m1;at=end";
+    assert_eq!(
+        explanation_of(link).callout.unwrap(),
+        "A network copy came before the key was stored."
+    );
+}
+
+#[test]
+fn a_clock_jump_in_a_link_cannot_take_the_key_store_down() {
+    let run = hb_sim::link::decode(&LAB, "key=payment;store=after;do=1ms:skew:n2:-1s").run;
+    assert_eq!(report::payments(History::simulate(&run).last()).len(), 1);
+}
+
+#[test]
+fn each_invariant_can_be_violated() {
+    assert_eq!(violations("scenario=lost-response"), ["paid-once"]);
+    assert_eq!(violations("scenario=crash-before-payment"), ["done-is-done"]);
+}
+
+#[test]
+fn a_run_without_a_payment_tests_nothing() {
+    for id in ["paid-once", "done-is-done"] {
+        assert_eq!(invariant_status("loss=100%", id), hb_sim::InvariantStatus::NotTested);
     }
 }

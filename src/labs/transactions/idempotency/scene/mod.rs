@@ -1,4 +1,4 @@
-//! The lab's scene: Ada's phone, her bank, the messages between them, and what the bank stores.
+//! The lab's scene: Ana's phone, her bank, the messages between them, and what the bank stores.
 
 mod layout;
 mod records;
@@ -11,6 +11,7 @@ use hb_diagram::scene::{
     Actor, Align, Canvas, Group, Icon, Label, Link, Point, Route, Scene, Stat, Target, Timer, Tone,
     text_width,
 };
+use hb_sim::prose::dollars;
 use hb_sim::protocol::Cluster;
 use hb_sim::{History, Micros};
 
@@ -49,14 +50,14 @@ pub fn draw(history: &History<Cluster<Payments>>, at: Micros, canvas: Canvas) ->
     painter.scene
 }
 
-/// Returns Ada's opening balance, and the number of requests and payments as of `at`.
+/// Returns Ana's opening balance, and the number of requests and payments as of `at`.
 pub fn stats(history: &History<Cluster<Payments>>, at: Micros) -> Vec<Stat> {
     let world = history.world_at(at);
     let requests = report::phone(&world).map_or(0, |phone| phone.attempts);
     let payments = report::payments(&world).len();
 
     vec![
-        Stat::new("Starting balance", report::euros(OPENING_BALANCE), Tone::Ink),
+        Stat::new("Starting balance", dollars(OPENING_BALANCE), Tone::Ink),
         Stat::new("Requests sent", requests.to_string(), Tone::Ink),
         Stat::new("Payments made", payments.to_string(), verdict(&world).unwrap_or(Tone::Ink)),
     ]
@@ -86,8 +87,8 @@ impl Painter<'_> {
 
         let phone = self.layout.phone();
         let actor = Actor::new(Icon::Phone, phone, PHONE_TONE).value(wording::screen(self.story));
-        self.scene.add("phone", actor.fault(world.status(PHONE).fault()));
-        self.scene.add("phone/name", Label::name("Ada’s phone", phone));
+        self.scene.add("phone", actor.fault(world.fault(PHONE)));
+        self.scene.add("phone/name", Label::name("Ana’s phone", phone));
         let action = "Select the phone".to_owned();
         self.scene.add("phone/target", Target { node: PHONE, action, bounds: phone });
 
@@ -95,7 +96,7 @@ impl Painter<'_> {
         let server = self.layout.server();
         let actor = Actor::new(Icon::Server, server, BANK_TONE);
         self.scene.add("bank/box", Group { bounds, tone: BANK_TONE });
-        self.scene.add("bank", actor.fault(world.status(BANK).fault()));
+        self.scene.add("bank", actor.fault(world.fault(BANK)));
         self.scene.add("bank/name", Label::name("Bank", server));
         let action = "Select the bank".to_owned();
         self.scene.add("bank/target", Target { node: BANK, action, bounds });
@@ -183,7 +184,8 @@ impl Painter<'_> {
     }
 
     fn callout(&mut self) {
-        let Some((text, about)) = wording::callout(self.story) else { return };
+        let Some(text) = &self.story.explanation.callout else { return };
+        let about = wording::subject(self.story.outcome);
         let last_record = self.table_ends.iter().rfind(|(column, _)| Some(*column) == about);
         let subject = last_record.map(|(_, point)| *point);
         self.scene.add("callout", self.layout.callout(text, subject));

@@ -1,14 +1,15 @@
-//! Draws what the bank stores: Ada's balance, her payments, and their keys.
+//! Draws what the bank stores: Ana's balance, her payments, and their keys.
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
     Actor, Align, Canvas, Cell, Group, Icon, Label, Mark, Point, Rect, Route, Tone,
 };
+use hb_sim::prose::dollars;
 
 use super::layout::{Column, Layout};
-use super::story::Miss;
 use super::{BANK_TONE, KEY_TONE, Painter, verdict};
 use crate::idempotency::bank::Step;
+use crate::idempotency::outcome::{Outcome, RepeatCause};
 use crate::idempotency::params::{KeyPolicy, KeyStorage, OPENING_BALANCE, key_label};
 use crate::idempotency::report;
 
@@ -51,9 +52,9 @@ impl Painter<'_> {
         let balance = report::bank(&self.story.world).map_or(OPENING_BALANCE, report::balance);
         let tone = verdict(&self.story.world).unwrap_or(BANK_TONE);
         let cylinder = Actor::new(Icon::Component(Kind::Database), self.layout.cylinder(), tone);
-        self.scene.add("balance", cylinder.value(report::euros(balance)));
+        self.scene.add("balance", cylinder.value(dollars(balance)));
         let is_tight = has_keys && self.layout.canvas == Canvas::Narrow;
-        let heading = if is_tight { "Balance" } else { "Ada’s balance" };
+        let heading = if is_tight { "Balance" } else { "Ana’s balance" };
         self.table("balance", Column::Balance, heading, Vec::new());
         self.table("payments", Column::Payments, "Payments", self.payments());
 
@@ -96,33 +97,33 @@ impl Painter<'_> {
 
     fn payments(&self) -> Vec<Record> {
         let world = &self.story.world;
-        let undone = |amount| Record::new(format!("€{amount} to Ben"), Tone::Gray, Cell::struck);
+        let undone = |amount| Record::new(format!("${amount} to Ben"), Tone::Gray, Cell::struck);
         let mut records: Vec<Record> = self.story.rolled_back.map(undone).into_iter().collect();
 
         let payments = report::payments(world);
         if let Some((first, repeats)) = payments.split_first() {
             records.push(Record::new(
-                format!("✓ €{} to Ben", first.amount),
+                format!("✓ ${} to Ben", first.amount),
                 Tone::Green,
                 |cell| cell,
             ));
             let text = match repeats {
                 [] => None,
-                [second] => Some(format!("✗ €{} again", second.amount)),
+                [second] => Some(format!("✗ ${} again", second.amount)),
                 _ => Some(format!("✗ {} more times", repeats.len())),
             };
             records.extend(text.map(|text| Record::new(text, Tone::Red, Cell::filled)));
         }
 
         if let Some(amount) = report::false_confirmation(world) {
-            records.push(Record::new(format!("✗ €{amount} unpaid"), Tone::Red, Cell::dashed));
+            records.push(Record::new(format!("✗ ${amount} unpaid"), Tone::Red, Cell::dashed));
         }
 
         let mut jobs = report::bank(world).into_iter().flat_map(|bank| bank.jobs.values());
         if let Some(job) = jobs.find(|job| job.step == Step::Pay)
             && records.len() < Layout::RECORDS
         {
-            let text = format!("paying €{}", job.request.amount);
+            let text = format!("paying ${}", job.request.amount);
             records.push(Record::new(text, BANK_TONE, Cell::dashed));
         }
         records
@@ -132,9 +133,13 @@ impl Painter<'_> {
     fn former_key(&self) -> Option<Record> {
         let key = key_label(self.story.params().key(1)?);
         let has_expired_key = self.story.keys().iter().any(|(_, is_expired)| *is_expired);
-        match self.story.repeat {
-            Some(Miss::Expired) if !has_expired_key => Some(Record::expired(&key)),
-            Some(Miss::Crash) => Some(Record::new("not stored", Tone::Red, Cell::dashed)),
+        match self.story.outcome {
+            Outcome::Repeated { cause: Some(RepeatCause::Expired), .. } if !has_expired_key => {
+                Some(Record::expired(&key))
+            }
+            Outcome::Repeated { cause: Some(RepeatCause::Crash), .. } => {
+                Some(Record::new("not stored", Tone::Red, Cell::dashed))
+            }
             _ => self.story.rolled_back.map(|_| Record::new(key, Tone::Gray, Cell::struck)),
         }
     }

@@ -51,7 +51,7 @@ fn a_response_that_the_retry_overtook_says_so() {
 
 #[test]
 fn a_key_turns_the_second_payment_into_a_replay() {
-    assert_eq!(text("at=end", "payments/1").unwrap(), "✗ €30 again");
+    assert_eq!(text("at=end", "payments/1").unwrap(), "✗ $30 again");
     assert_eq!(text("key=payment;at=end", "payments/1"), None);
     assert_eq!(text("key=payment;at=end", "response/2").unwrap(), "Done (stored response)");
 }
