@@ -4,7 +4,7 @@ use super::plan::{CommitLevel, Failure, INITIAL_LEADER, NAMES, Node};
 use super::reads::Page;
 use super::record::{Event, Stage, WriteSet};
 use super::store::Store;
-use crate::{Micros, join_names};
+use crate::{Micros, capitalize, join_names};
 
 /// The text for a write that isn't in the plan. No event has one, because every write in the log
 /// comes from the script.
@@ -41,13 +41,13 @@ impl Store {
 pub(super) fn describe(store: &Store, event: &Event) -> String {
     match *event {
         Event::Posted(write) => format!(
-            "{} sends {}, advancing p1’s log to {}.",
+            "{} sends {}, advancing the leader’s log to {}.",
             store.plan.post(write).map_or(UNKNOWN, |(post, _)| post.author.name),
             quote_write(store, write),
             store.format_position(write)
         ),
         Event::Reached(write, node, stage) => {
-            let name = NAMES[node];
+            let name = capitalize(NAMES[node]);
             let text = quote_write(store, write);
             match stage {
                 Stage::Memory => format!("{name} receives {text} and buffers it in memory."),
@@ -58,13 +58,13 @@ pub(super) fn describe(store: &Store, event: &Event) -> String {
         Event::Acknowledged(write, level) => describe_ack(store, write, level),
         // The leader only times out if the plan has a timeout.
         Event::AckTimedOut(write) => format!(
-            "No follower has responded in {}. p1 times out and acknowledges {} anyway.",
+            "No follower has responded in {}. The leader times out and acknowledges {} anyway.",
             store.plan.timeout.unwrap_or_default(),
             quote_write(store, write)
         ),
-        Event::Backlog([r1, r2]) => format!(
-            "Writes from other users create a backlog of unapplied entries: {r1} on r1 and \
-             {r2} on r2."
+        Event::Backlog([first, second]) => format!(
+            "Writes from other users create a backlog of unapplied entries: {first} on Follower A \
+             and {second} on Follower B."
         ),
         Event::ReadBlocked(request, write) => format!(
             "{} reads from {} with a token for {}. The follower hasn’t caught up, so it \
@@ -75,7 +75,7 @@ pub(super) fn describe(store: &Store, event: &Event) -> String {
         ),
         Event::ReadServed(page) => describe_read(store, &page),
         Event::Unpinned => "The load balancer restarts and loses its sticky sessions.".to_owned(),
-        Event::Partitioned => "A partition separates p1 from its followers.".to_owned(),
+        Event::Partitioned => "A partition separates the leader from its followers.".to_owned(),
         Event::Failed(failure) => describe_failure(failure).to_owned(),
         Event::Promoted(node, surviving, lost) => describe_failover(store, node, surviving, lost),
     }
@@ -93,7 +93,7 @@ fn describe_ack(store: &Store, write: usize, level: CommitLevel) -> String {
         CommitLevel::Remote(Stage::Disk) => "now that a follower has it on disk",
         CommitLevel::Remote(Stage::Applied) => "now that a follower has applied it",
     };
-    format!("p1 acknowledges {} {condition}.", quote_write(store, write))
+    format!("The leader acknowledges {} {condition}.", quote_write(store, write))
 }
 
 fn describe_read(store: &Store, page: &Page) -> String {
@@ -116,20 +116,21 @@ fn describe_read(store: &Store, page: &Page) -> String {
 
 fn describe_failure(failure: Failure) -> &'static str {
     match failure {
-        Failure::Restart => "p1 loses power. Anything that was only in memory is lost.",
-        Failure::Crash => "p1 dies. Writes that haven’t reached a follower never will.",
+        Failure::Restart => "The leader loses power. Anything that was only in memory is lost.",
+        Failure::Crash => "The leader dies. Writes that haven’t reached a follower never will.",
         Failure::PowerOutage => {
-            "All three servers lose power, along with anything that was only in memory. p1 never \
-             comes back."
+            "All three servers lose power, along with anything that was only in memory. The leader \
+             never comes back."
         }
     }
 }
 
 fn describe_failover(store: &Store, node: Node, surviving: WriteSet, lost: WriteSet) -> String {
-    let verb = if node == INITIAL_LEADER { "is the leader again" } else { "is promoted" };
+    let verb = if node == INITIAL_LEADER { "restarts" } else { "is promoted" };
     let log = match surviving.indices().last() {
         Some(write) => format!("its log ends at {}", store.format_position(write)),
         None => "it has none of the writes".to_owned(),
     };
-    format!("{} {verb}; {log}. Acknowledged but lost: {}.", NAMES[node], quote_writes(store, lost))
+    let name = capitalize(NAMES[node]);
+    format!("{name} {verb}; {log}. Acknowledged but lost: {}.", quote_writes(store, lost))
 }

@@ -11,15 +11,15 @@ pub type Node = usize;
 /// The server that leads at the start of a run.
 pub(super) const INITIAL_LEADER: Node = 0;
 
-/// The server names, by index.
-pub const NAMES: [&str; 3] = ["p1", "r1", "r2"];
+/// The server names, by index, as they appear in the middle of a sentence.
+pub const NAMES: [&str; 3] = ["the leader", "Follower A", "Follower B"];
 
 /// The store's configuration and the users' script.
 #[derive(Clone, Debug, Default)]
 pub struct Plan {
     /// The steps, each with a delay measured from the completion of the previous step.
     pub script: Vec<(Micros, Step)>,
-    /// The delays of r1 and r2.
+    /// The delays of Follower A and Follower B.
     pub followers: [Delays; 2],
     /// The time any server takes to flush an entry to disk.
     pub flush: Micros,
@@ -54,7 +54,7 @@ impl Plan {
                     }
                     earlier_posts += 1;
                 }
-                Step::Backlog([r1, r2]) => position += r1.max(r2),
+                Step::Backlog([first, second]) => position += first.max(second),
                 _ => {}
             }
         }
@@ -73,7 +73,7 @@ pub struct Delays {
 }
 
 /// What the leader waits for before acknowledging a write. Models PostgreSQL's `synchronous_commit`
-/// with `ANY 1 (r1, r2)`.
+/// with `ANY 1 (a, b)`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum CommitLevel {
     /// Don't wait.
@@ -116,7 +116,7 @@ pub enum Step {
     Post(Post),
     /// A read. Completes when the page is returned.
     Read(ReadRequest),
-    /// Gives the first workers of r1 and r2 a backlog of this many entries from other users.
+    /// Gives each follower's first worker a backlog of this many entries from other users.
     Backlog([u64; 2]),
     /// The load balancer loses its sticky sessions.
     Unpin,

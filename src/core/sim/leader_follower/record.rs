@@ -113,7 +113,7 @@ pub enum Event {
     Acknowledged(usize, CommitLevel),
     /// The leader timed out and acknowledged a write that no follower had confirmed.
     AckTimedOut(usize),
-    /// r1 and r2 have this many entries left to apply.
+    /// Follower A and Follower B have this many entries left to apply.
     Backlog([u64; 2]),
     /// A follower blocks a read until it has applied the write.
     ReadBlocked(ReadRequest, usize),

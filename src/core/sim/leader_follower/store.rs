@@ -274,11 +274,12 @@ impl Store {
     }
 
     fn fail_over(&mut self) -> Option<Event> {
-        const R1: Node = 1;
-        const R2: Node = 2;
+        const FOLLOWER_A: Node = 1;
+        const FOLLOWER_B: Node = 2;
 
-        let only_on_r2 = self.surviving_writes(R2).difference(self.surviving_writes(R1));
-        let most_up_to_date = if only_on_r2.is_empty() { R1 } else { R2 };
+        let only_on_b =
+            self.surviving_writes(FOLLOWER_B).difference(self.surviving_writes(FOLLOWER_A));
+        let most_up_to_date = if only_on_b.is_empty() { FOLLOWER_A } else { FOLLOWER_B };
         let leader = match self.outage?.failure {
             Failure::Restart => INITIAL_LEADER,
             Failure::Crash | Failure::PowerOutage => self.plan.successor.unwrap_or(most_up_to_date),

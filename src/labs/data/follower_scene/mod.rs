@@ -14,6 +14,8 @@ use self::layout::Layout;
 pub use self::moment::{FIRST_LEADER, FOLLOWERS, Holding, Moment, followers_with};
 pub use self::phone::{add_phone, tone_of};
 
+/// The key of each server in the scene.
+pub const SERVER_KEYS: [&str; 3] = ["leader", "follower-a", "follower-b"];
 /// The distance between the two lines of an arrow's label.
 const LINE_HEIGHT: f64 = 16.0;
 

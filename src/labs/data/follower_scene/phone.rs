@@ -1,6 +1,6 @@
 //! A phone that is large enough to show the page that its user loaded.
 
-use hb_diagram::scene::{Actor, Cell, Icon, Label, Mark, PhoneFrame, Rect, Scene, Tone};
+use hb_diagram::scene::{Actor, Cell, Icon, Label, Mark, Person, PhoneFrame, Rect, Scene, Tone};
 use hb_sim::leader_follower::{Page, Store, User};
 
 /// The number of rows on the screen: its user's picture, and then up to three posts.
@@ -10,11 +10,8 @@ const FIRST_POST_ROW: usize = 2;
 
 /// Returns the color of a user and their posts.
 pub fn tone_of(user: User) -> Tone {
-    match user.name {
-        "Ann" => Tone::Blue,
-        "Ben" => Tone::Purple,
-        _ => Tone::Gold,
-    }
+    let person = Person::ALL.into_iter().find(|person| person.name == user.name);
+    person.map_or(Tone::Gray, |person| person.tone)
 }
 
 /// Adds `user`'s phone, whose screen has the posts on `page`, and a gap for each missing one.

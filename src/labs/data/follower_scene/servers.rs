@@ -5,41 +5,43 @@ use hb_diagram::scene::{
     Actor, Align, Cell, Fault, Icon, Label, Link, Message, Partition, Route, Tone,
 };
 use hb_sim::leader_follower::{NAMES, Node, Page};
+use hb_sim::prose::machine_letter;
 
-use super::{FIRST_LEADER, FOLLOWERS, Holding, Painter, tone_of};
+use super::{FIRST_LEADER, FOLLOWERS, Holding, Painter, SERVER_KEYS, tone_of};
 
 /// Half the distance between a copy's arrow and its confirmation's.
 const LANE: f64 = 7.0;
 
 impl Painter<'_> {
     pub(super) fn servers(&mut self) {
-        for (node, name) in NAMES.into_iter().enumerate() {
+        for (node, key) in SERVER_KEYS.into_iter().enumerate() {
             if self.moment.involves(node) {
-                self.server(node, name);
-                self.posts(node, name);
+                self.server(node, key);
+                self.posts(node, key);
             }
         }
     }
 
-    fn server(&mut self, node: Node, name: &str) {
+    fn server(&mut self, node: Node, key: &str) {
         let is_down = self.moment.is_down(node);
         let is_leader = node == self.moment.store.new_leader().unwrap_or(FIRST_LEADER);
         let tone = if is_leader { Tone::Navy } else { Tone::Gray };
         let actor = Actor::new(Icon::Component(Kind::Database), self.layout.server(node), tone);
-        self.scene.add(name, actor.fault(is_down.then_some(Fault::Crashed)));
+        self.scene.add(key, actor.fault(is_down.then_some(Fault::Crashed)));
 
         let role = match node {
-            _ if is_down => format!("{name} crashed"),
-            FIRST_LEADER => format!("Leader {name}"),
-            _ if is_leader => format!("New leader {name}"),
-            _ => format!("Follower {name}"),
+            FIRST_LEADER if !is_leader => "Old leader".to_owned(),
+            FIRST_LEADER if is_down => "Leader is down".to_owned(),
+            FIRST_LEADER => "Leader".to_owned(),
+            _ if is_leader => format!("New leader ({})", machine_letter(node - 1)),
+            _ => NAMES[node].to_owned(),
         };
         let anchor = self.layout.post(node, 0).above(11.0);
-        self.scene.add(format!("{name}/role"), Label::new(role, anchor, Tone::Ink));
+        self.scene.add(format!("{key}/role"), Label::new(role, anchor, Tone::Ink));
     }
 
     /// Lists a server's posts, with a gap for each one that a read there wouldn't show.
-    fn posts(&mut self, node: Node, name: &str) {
+    fn posts(&mut self, node: Node, key: &str) {
         let moment = self.moment;
         let served = moment.page().filter(|page| page.from == node);
         let missed = served.map(Page::missing).unwrap_or_default();
@@ -59,7 +61,7 @@ impl Painter<'_> {
                 Holding::Erased => post(Tone::Gray).struck(),
                 Holding::Lost => Cell::new("✗ lost", area, Tone::Red).dashed(),
             };
-            self.scene.add(format!("{name}/post/{index}"), cell);
+            self.scene.add(format!("{key}/post/{index}"), cell);
         }
     }
 

@@ -18,7 +18,7 @@ pub static LAB: Lab = Lab {
     ..Lab::new::<LeaderFollower<ReplicationLag>>(
         "replication-lag",
         "Replication lag",
-        "Ann writes to a leader with two followers and sees “saved.” Then she reloads, or the \
+        "Ana writes to a leader with two followers and sees “saved.” Then she reloads, or the \
          leader dies. Choose when that happens and what the leader waits for before it \
          acknowledges a write.",
     )
@@ -27,16 +27,16 @@ pub static LAB: Lab = Lab {
 /// All scenarios. The lab opens with the first.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("reload", "Missing comment").prompt(
-        "Ann’s last comment was saved, but it’s missing when she reloads: increase the time after \
+        "Ana’s last comment was saved, but it’s missing when she reloads: increase the time after \
          “saved” until it appears.",
     ),
     Scenario::new("synchronous", "Synchronous but stale").run("level=on;delay=50ms").prompt(
-        "The leader waited for r1 to flush the comment to disk, but r1 still doesn’t show it: find \
-         the commit level that fixes this.",
+        "The leader waited for Follower A to flush the comment to disk, but Follower A still \
+         doesn’t show it: find the commit level that fixes this.",
     ),
     Scenario::new("failover", "Leader failover").run("next-event=crash;delay=50ms").prompt(
-        "Order 103 was acknowledged, but only p1 had it: raise the commit level until the order \
-         survives.",
+        "Order 103 was acknowledged, but only the old leader had it: raise the commit level until the \
+         order survives.",
     ),
     Scenario::new("wrong-follower", "Wrong follower promoted")
         .run("scenario=failover;level=on;promote=r2")
@@ -48,7 +48,7 @@ const SCENARIOS: &[Scenario] = &[
         .run("scenario=failover;level=on;partition=on;fallback=on")
         .prompt(
             "The followers are unreachable, so after 10 s the leader acknowledges on its own: turn \
-             off the fallback and see what happens to Ann’s write.",
+             off the fallback and see what happens to Ana’s write.",
         ),
 ];
 
@@ -65,7 +65,7 @@ const SYMPTOMS: &[Symptom] = &[
 choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
-        /// How many of Ann’s three writes are missing from her page.
+        /// How many of Ana’s three writes are missing from her page.
         Missing = ("missing", "Writes missing on reload"),
         /// Acknowledged writes that the leader doesn’t have after a failure.
         Lost = ("lost", "Writes lost"),
@@ -73,9 +73,9 @@ choices! {
         LostBytes = ("lost-bytes", "Log bytes lost"),
         /// Time until the last write is acknowledged.
         CommitLatency = ("commit-latency", "Commit latency (ms)"),
-        /// How many followers have applied the last write when Ann’s page loads.
+        /// How many followers have applied the last write when Ana’s page loads.
         FollowersCaughtUp = ("followers-caught-up", "Followers caught up at the reload"),
-        /// Writes for which Ann never sees “saved.”
+        /// Writes for which Ana never sees “saved.”
         Unacknowledged = ("unacknowledged", "Writes never acknowledged"),
     }
 }
@@ -93,7 +93,8 @@ const REFERENCES: &[Reference] = &[
     .measured("local; remote_write; on; remote_apply"),
     Reference::new(
         Basis::Internal,
-        "The new leader’s log position and the data lost when r1 is promoted, and when r2 is",
+        "The new leader’s log position and the data lost when Follower A is promoted, and when \
+         Follower B is",
     )
     .source("Worked example in the replication chapter")
     .expected("0/5001400 and order 103, 2,560 bytes; 0/5000A00 and orders 102 and 103")

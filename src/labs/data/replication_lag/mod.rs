@@ -1,6 +1,6 @@
 //! A leader and two followers: which servers have a write when it is acknowledged.
 //!
-//! Ann writes three times. Some time after the last acknowledgment, either she reloads or the
+//! Ana writes three times. Some time after the last acknowledgment, either she reloads or the
 //! leader fails. [`leader_follower`](hb_sim::leader_follower) implements the replication model, and
 //! `narration` defines her actions and describes the outcome.
 

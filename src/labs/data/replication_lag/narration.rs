@@ -1,4 +1,4 @@
-//! The lab's invariants and descriptions of what happened to Ann's writes.
+//! The lab's invariants and descriptions of what happened to Ana's writes.
 
 use super::Metric;
 use super::declaration::LAB;
@@ -32,13 +32,13 @@ impl LeaderFollowerLab for ReplicationLag {
 
     fn outcome(store: &Store) -> String {
         let Some(last) = store.log.get(LAST_WRITE) else {
-            return "Ann is still writing.".to_owned();
+            return "Ana is still writing.".to_owned();
         };
         let Some(acked_at) = last.acked_at else {
             let text = if store.is_partitioned {
-                "The last commit hangs because no follower responds. Ann never sees “saved.”"
+                "The last commit hangs because no follower responds. Ana never sees “saved.”"
             } else {
-                "Ann is waiting for her last write to be acknowledged."
+                "Ana is waiting for her last write to be acknowledged."
             };
             return text.to_owned();
         };
@@ -48,7 +48,7 @@ impl LeaderFollowerLab for ReplicationLag {
             (Some(leader), _) => describe_failure(store, leader, latency),
             (None, Some(page)) => describe_reload(store, page, last, latency),
             (None, None) if store.outage.is_some() => "There is no leader.".to_owned(),
-            (None, None) => format!("Ann saw “saved” {}.", format_commit_latency(latency)),
+            (None, None) => format!("Ana saw “saved” {}.", format_commit_latency(latency)),
         }
     }
 
@@ -79,9 +79,9 @@ type LagProperty = Property<LeaderFollower<ReplicationLag>>;
 
 const INVARIANTS: &[LagProperty] = &[
     LagProperty::new("read-your-writes", "Read your writes")
-        .description("Ann’s reload shows every write that was acknowledged to her.")
+        .description("Ana’s reload shows every write that was acknowledged to her.")
         .check(|world| {
-            require_none_missing(&world.store, missing_on_reload(&world.store), "Ann’s page")
+            require_none_missing(&world.store, missing_on_reload(&world.store), "Ana’s page")
         }),
     LagProperty::new("nothing-lost", "Acknowledged writes survive")
         .description("After a failure, the leader has every acknowledged write.")
@@ -96,7 +96,7 @@ fn require_none_missing(store: &Store, missing: WriteSet, subject: &str) -> Resu
     violated(format!("{subject} is missing {}", quote_writes(store, missing)))
 }
 
-/// Returns the writes that Ann's page lacks. None are missing before it loads.
+/// Returns the writes that Ana's page lacks. None are missing before it loads.
 fn missing_on_reload(store: &Store) -> WriteSet {
     store.pages.first().map(Page::missing).unwrap_or_default()
 }
@@ -105,7 +105,7 @@ fn count(writes: WriteSet) -> u64 {
     writes.indices().map(|_| 1).sum()
 }
 
-/// Formats how long Ann waited for the acknowledgment.
+/// Formats how long Ana waited for the acknowledgment.
 fn format_commit_latency(latency: Micros) -> String {
     match latency {
         Micros::ZERO => "immediately".to_owned(),
@@ -113,12 +113,12 @@ fn format_commit_latency(latency: Micros) -> String {
     }
 }
 
-/// Describes Ann's reloaded page, and why it lacks her `last` write if it does.
+/// Describes Ana's reloaded page, and why it lacks her `last` write if it does.
 fn describe_reload(store: &Store, page: &Page, last: &Write, latency: Micros) -> String {
     let name = NAMES[page.from];
     if page.missing().is_empty() {
         return format!(
-            "{name} shows all of Ann’s comments. She saw “saved” {}.",
+            "{name} shows all of Ana’s comments. She saw “saved” {}.",
             format_commit_latency(latency)
         );
     }
@@ -134,7 +134,7 @@ fn describe_reload(store: &Store, page: &Page, last: &Write, latency: Micros) ->
         None if store.is_partitioned => " It’s partitioned.".to_owned(),
         None => String::new(),
     };
-    format!("Ann’s last comment is saved but missing on her phone: {name} {reason}.{detail}")
+    format!("Ana’s last comment is saved but missing on her phone: {name} {reason}.{detail}")
 }
 
 /// Describes which acknowledged writes the `leader` has after a failure.
@@ -143,7 +143,7 @@ fn describe_failure(store: &Store, leader: Node, latency: Micros) -> String {
     let lost = store.lost();
     if lost.is_empty() {
         return format!(
-            "{name} is leader and has all three orders. Ann saw “saved” {}.",
+            "{name} is leader and has all three orders. Ana saw “saved” {}.",
             format_commit_latency(latency)
         );
     }

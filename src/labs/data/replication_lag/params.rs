@@ -5,19 +5,19 @@ use hb_sim::leader_follower::{
 };
 use hb_sim::{Config, Micros, Parameter, choices, parameters};
 
-/// The log index of Ann's last write.
+/// The log index of Ana's last write.
 pub(super) const LAST_WRITE: usize = 2;
 /// The log bytes per write, matching an order in the chapter's example.
 pub(super) const WRITE_BYTES: u64 = 0xA00;
-/// The time between an acknowledgment and Ann's next write.
+/// The time between an acknowledgment and Ana's next write.
 const THINK_TIME: Micros = Micros::from_millis(290);
 /// The default value of MySQL's `rpl_semi_sync_source_timeout`.
 const SEMI_SYNC_TIMEOUT: Micros = Micros::from_secs(10);
-/// The leader's log position before Ann's first write: 0/5000000 in the chapter's example.
+/// The leader's log position before Ana's first write: 0/5000000 in the chapter's example.
 const INITIAL_POSITION: u64 = 0x500_0000;
 
 /// The only user in this lab.
-const ANN: User = User { name: "Ann", device: 0 };
+const ANA: User = User { name: "Ana", device: 0 };
 
 parameters! {
     DELAY: Micros = Parameter::time("delay", "Time after “saved”", (0, 800), 150, 10)
@@ -25,8 +25,8 @@ parameters! {
         .help("Time from the last acknowledgment to the reload or failure.");
     NEXT_EVENT: NextEvent =
         Parameter::choice("next-event", "Next event", NextEvent::Reload.as_default())
-            .help("What happens after Ann’s three writes.");
-    READ_FROM: Server = Parameter::choice("read-from", "Reload served by", Server::R1.as_default())
+            .help("What happens after Ana’s three writes.");
+    READ_FROM: Server = Parameter::choice("read-from", "Reload served by", Server::FollowerA.as_default())
         .help(
             "The server that the load balancer picks. After a failure, it’s always the new leader.",
         );
@@ -37,7 +37,7 @@ parameters! {
             .group("Leader")
             .help(
                 "What “saved” means: PostgreSQL’s synchronous_commit. Either follower counts, as \
-                 with ANY 1 (r1, r2).",
+                 with ANY 1 (a, b).",
             );
     FALLBACK: bool = Parameter::switch("fallback", "Async fallback (10 s)", false)
         .help(
@@ -45,13 +45,13 @@ parameters! {
              default. PostgreSQL waits forever.",
         );
     PROMOTE: Promotion = Parameter::choice("promote", "Promote", Promotion::MostRecent.as_default())
-        .help("The follower that becomes leader if p1 dies.");
-    R1_DELAY: Micros = Parameter::time("r1-delay", "Network delay to r1", (1, 300), 100, 1)
+        .help("The follower that takes over if the leader dies.");
+    FOLLOWER_A_DELAY: Micros = Parameter::time("r1-delay", "Network delay to Follower A", (1, 300), 100, 1)
         .group("Latency")
-        .help("Time from the leader’s disk to r1’s memory. The ack takes just as long.");
-    R2_EXTRA_DELAY: Micros =
-        Parameter::time("r2-extra-delay", "Extra delay to r2", (0, 500), 300, 10)
-            .help("r2 is farther from the leader than r1.");
+        .help("Time from the leader’s disk to Follower A’s memory. The ack takes just as long.");
+    FOLLOWER_B_EXTRA_DELAY: Micros =
+        Parameter::time("r2-extra-delay", "Extra delay to Follower B", (0, 500), 300, 10)
+            .help("Follower B is farther from the leader than Follower A.");
     FLUSH: Micros = Parameter::time("flush", "Disk flush time", (1, 100), 10, 1)
         .help("The same on all three servers.");
     APPLY: Micros = Parameter::time("apply", "Apply time", (10, 500), 240, 10)
@@ -65,11 +65,11 @@ choices! {
     /// The options for “Next event”.
     pub enum NextEvent {
         /// Nothing fails.
-        Reload = ("reload", "Ann reloads"),
+        Reload = ("reload", "Ana reloads"),
         /// A follower is promoted.
-        Crash = ("crash", "p1 dies"),
-        /// p1 comes back as leader with whatever is on its disk.
-        Restart = ("restart", "p1 restarts"),
+        Crash = ("crash", "leader dies"),
+        /// The leader comes back with whatever is on its disk.
+        Restart = ("restart", "leader restarts"),
         /// All three servers lose power. Only the followers come back, with whatever is on their
         /// disks.
         PowerOutage = ("power-outage", "power outage"),
@@ -78,19 +78,19 @@ choices! {
     /// The options for “Reload served by”.
     pub enum Server {
         /// The leader.
-        P1 = ("p1", "p1"),
+        Leader = ("p1", "the leader"),
         /// The nearby follower.
-        R1 = ("r1", "r1"),
+        FollowerA = ("r1", "Follower A"),
         /// The distant follower.
-        R2 = ("r2", "r2"),
+        FollowerB = ("r2", "Follower B"),
     }
 
     /// The options for “Commit level”.
     pub enum SynchronousCommit {
         /// The leader acknowledges immediately.
-        Off = ("off", "in p1’s memory (off)"),
+        Off = ("off", "in leader’s memory (off)"),
         /// Asynchronous replication.
-        Local = ("local", "on p1’s disk (local)"),
+        Local = ("local", "on leader’s disk (local)"),
         /// A follower has the write in its OS cache.
         RemoteWrite = ("remote-write", "received (remote_write)"),
         /// The write is durable on a follower but not yet visible there.
@@ -103,8 +103,8 @@ choices! {
     pub enum Promotion {
         /// Promotes the follower with the highest log position.
         MostRecent = ("most-recent", "most up to date"),
-        /// Promotes r2 regardless of its log position.
-        R2 = ("r2", "r2"),
+        /// Promotes Follower B regardless of its log position.
+        FollowerB = ("r2", "Follower B"),
     }
 }
 
@@ -112,22 +112,22 @@ impl Server {
     /// Returns the server's number in the replication model.
     const fn node(self) -> Node {
         match self {
-            Self::P1 => 0,
-            Self::R1 => 1,
-            Self::R2 => 2,
+            Self::Leader => 0,
+            Self::FollowerA => 1,
+            Self::FollowerB => 2,
         }
     }
 }
 
 /// Builds the plan for a run.
 pub(super) fn build_plan(config: &Config) -> Plan {
-    let r1_delay = config.get(R1_DELAY);
-    let r2_delay = r1_delay.plus(config.get(R2_EXTRA_DELAY));
+    let near_delay = config.get(FOLLOWER_A_DELAY);
+    let far_delay = near_delay.plus(config.get(FOLLOWER_B_EXTRA_DELAY));
     let apply = config.get(APPLY);
 
     Plan {
         script: script(config),
-        followers: [r1_delay, r2_delay].map(|ship| Delays { ship, apply }),
+        followers: [near_delay, far_delay].map(|ship| Delays { ship, apply }),
         flush: config.get(FLUSH),
         level: match config.get(LEVEL) {
             SynchronousCommit::Off => CommitLevel::Off,
@@ -137,14 +137,15 @@ pub(super) fn build_plan(config: &Config) -> Plan {
             SynchronousCommit::RemoteApply => CommitLevel::Remote(Stage::Applied),
         },
         timeout: config.get(FALLBACK).then_some(SEMI_SYNC_TIMEOUT),
-        successor: (config.get(PROMOTE) == Promotion::R2).then_some(Server::R2.node()),
+        successor: (config.get(PROMOTE) == Promotion::FollowerB)
+            .then_some(Server::FollowerB.node()),
         initial_position: INITIAL_POSITION,
         bytes_per_write: Some(WRITE_BYTES),
         ..Plan::default()
     }
 }
 
-/// Returns Ann's three writes, any failure, and her reload, each with the delay before it.
+/// Returns Ana's three writes, any failure, and her reload, each with the delay before it.
 fn script(config: &Config) -> Vec<(Micros, Step)> {
     let failure = match config.get(NEXT_EVENT) {
         NextEvent::Reload => None,
@@ -159,7 +160,7 @@ fn script(config: &Config) -> Vec<(Micros, Step)> {
         Some(_) => ["Order 101", "Order 102", "Order 103"],
     };
     let [first, second, last] =
-        texts.map(|text| Step::Post(Post { author: ANN, topic: 0, text, second_worker: false }));
+        texts.map(|text| Step::Post(Post { author: ANA, topic: 0, text, second_worker: false }));
 
     let mut script = vec![(THINK_TIME, first), (THINK_TIME, second)];
     if config.get(PARTITION) {
@@ -169,7 +170,7 @@ fn script(config: &Config) -> Vec<(Micros, Step)> {
     }
 
     let load =
-        Step::Read(ReadRequest { user: ANN, topic: 0, routed_to: config.get(READ_FROM).node() });
+        Step::Read(ReadRequest { user: ANA, topic: 0, routed_to: config.get(READ_FROM).node() });
     let after = config.get(DELAY);
     match failure {
         Some(failure) => script.extend([(after, Step::Fail(failure)), (THINK_TIME, load)]),

@@ -1,4 +1,4 @@
-//! Tests of what happens to Ann's writes.
+//! Tests of what happens to Ana's writes.
 
 use super::LAB;
 use hb_sim::link;

@@ -31,20 +31,20 @@ const SCENARIOS: &[Scenario] = &[
          anomalies remain.",
     ),
     Scenario::new("token", "Session token").run("strategy=token;in-order=on").prompt(
-        "Ann’s read blocks until r2 has applied her write: increase r2’s lag and watch her read \
-         latency.",
+        "Ana’s read blocks until Follower B has applied her write: increase Follower B’s lag and \
+         watch her read latency.",
     ),
     Scenario::new("other-device", "Token on another device")
         .run("scenario=token;switch-device=on")
         .prompt(
-            "Tokens are enabled, but Ann’s comment is still missing: the token is on the device \
+            "Tokens are enabled, but Ana’s comment is still missing: the token is on the device \
              she posted from.",
         ),
     Scenario::new("short-window", "Lag exceeds leader window")
         .run("strategy=leader;in-order=on;lag=40;delay=60ms")
         .prompt(
-            "Ann reads from the leader for 50 ms after her write, but r2 needs 80 ms to catch up: \
-             find the reload delays at which her comment is missing.",
+            "Ana reads from the leader for 50 ms after her write, but Follower B needs 80 ms to \
+             catch up: find the reload delays at which her comment is missing.",
         ),
     Scenario::new("unpinned", "Sticky session lost")
         .run("strategy=sticky;in-order=on;unpin=on")
@@ -75,8 +75,8 @@ choices! {
     pub enum Metric {
         /// How many of the four session guarantees are violated.
         Violated = ("violated", "Guarantees violated"),
-        /// How long Ann’s reload blocks in the first example.
-        ReadWait = ("read-wait", "Ann’s read wait (ms)"),
+        /// How long Ana’s reload blocks in the first example.
+        ReadWait = ("read-wait", "Ana’s read wait (ms)"),
         /// How many followers have applied the first post when the first page loads.
         FollowersCaughtUp = ("followers-caught-up", "Followers caught up at the first read"),
     }

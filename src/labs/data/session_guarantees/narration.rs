@@ -52,7 +52,7 @@ impl LeaderFollowerLab for SessionGuarantees {
             }
             _ if store.pages.first().is_some_and(misses_write_from_other_device) => {
                 format!(
-                    "Violated: {}. Ann’s other device is a new session, so no guarantee applies.",
+                    "Violated: {}. Ana’s other device is a new session, so no guarantee applies.",
                     join_names(&names)
                 )
             }

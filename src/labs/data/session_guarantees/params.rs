@@ -5,21 +5,21 @@ use hb_sim::{Config, Micros, Parameter, choices, parameters};
 
 /// The time to apply one entry (500 entries per second).
 pub(super) const APPLY_TIME: Micros = Micros::from_millis(2);
-/// The lag of r1 in entries, including the new one.
-const R1_LAG: u64 = 2;
-/// The log position of Ann's first write, matching the chapter.
+/// The lag of Follower A in entries, including the new one.
+const FOLLOWER_A_LAG: u64 = 2;
+/// The log position of Ana's first write, matching the chapter.
 const FIRST_ENTRY: u64 = 120;
-/// The time between examples, long enough for r2 to catch up.
+/// The time between examples, long enough for Follower B to catch up.
 const EXAMPLE_GAP: Micros = Micros::from_millis(120);
-/// The time between steps in an example, long enough for r1 to catch up.
+/// The time between steps in an example, long enough for Follower A to catch up.
 const STEP_GAP: Micros = Micros::from_millis(5);
 
 /// The follower with less lag.
-const R1: Node = 1;
+const FOLLOWER_A: Node = 1;
 /// The follower with more lag.
-const R2: Node = 2;
+const FOLLOWER_B: Node = 2;
 
-const ANN: User = User { name: "Ann", device: 0 };
+const ANA: User = User { name: "Ana", device: 0 };
 const BEN: User = User { name: "Ben", device: 0 };
 const CLEO: User = User { name: "Cleo", device: 0 };
 
@@ -41,22 +41,22 @@ parameters! {
             "How long a session reads from the leader after a write. Applies only to the “leader \
              after write” strategy.",
         );
-    LAG: u64 = Parameter::count("lag", "r2 lag (entries)", (2, 50), 23)
+    LAG: u64 = Parameter::count("lag", "Follower B lag (entries)", (2, 50), 23)
         .group("Followers")
         .help(
-            "Lag at the start of each example, including its first write. r1 is 2 entries behind, \
-             and each entry takes 2 ms to apply.",
+            "Lag at the start of each example, including its first write. Follower A is 2 entries \
+             behind, and each entry takes 2 ms to apply.",
         );
     DELAY: Micros = Parameter::time("delay", "Delay before reload", (0, 100), 0, 2)
         .group("Readers")
         .help("Delay before the last page load in each example.");
     READ_FROM: Follower =
-        Parameter::choice("read-from", "Ann’s reload goes to", Follower::R2.as_default())
+        Parameter::choice("read-from", "Ana’s reload goes to", Follower::B.as_default())
             .help(
                 "The follower that the load balancer picks in the first example. The other \
-                 examples end on r2.",
+                 examples end on Follower B.",
             );
-    SWITCH_DEVICE: bool = Parameter::switch("switch-device", "Ann switches devices", false)
+    SWITCH_DEVICE: bool = Parameter::switch("switch-device", "Ana switches devices", false)
         .help("She reloads in a new session that has no record of her write.");
     UNPIN: bool = Parameter::switch("unpin", "Drop sticky sessions", false)
         .help("The load balancer loses its session affinity between Cleo’s two reads.");
@@ -78,34 +78,34 @@ choices! {
         Token = ("token", "session token"),
     }
 
-    /// The options for “Ann’s reload goes to”.
+    /// The options for “Ana’s reload goes to”.
     pub enum Follower {
         /// Two entries behind the leader.
-        R1 = ("r1", "r1"),
+        A = ("r1", "Follower A"),
         /// The follower with more lag.
-        R2 = ("r2", "r2"),
+        B = ("r2", "Follower B"),
     }
 
     /// The options for “Example”.
     pub enum Example {
         /// The four examples, one after another.
         All = ("all", "all four"),
-        /// Ann posts and reloads.
+        /// Ana posts and reloads.
         ReadYourWrites = ("read-your-writes", "read your writes"),
         /// Cleo reads Ben’s post and reloads.
         MonotonicReads = ("monotonic-reads", "monotonic reads"),
-        /// Ann posts twice, and Cleo reads.
+        /// Ana posts twice, and Cleo reads.
         MonotonicWrites = ("monotonic-writes", "monotonic writes"),
-        /// Ben replies to Ann, and Cleo reads.
+        /// Ben replies to Ana, and Cleo reads.
         WritesFollowReads = ("writes-follow-reads", "writes follow reads"),
     }
 }
 
 /// Builds the plan for a run.
 pub(super) fn build_plan(config: &Config) -> Plan {
-    let r2_lag = config.get(LAG).max(R1_LAG);
+    let slow_lag = config.get(LAG).max(FOLLOWER_A_LAG);
     Plan {
-        script: script(config, Step::Backlog([R1_LAG - 1, r2_lag - 1])),
+        script: script(config, Step::Backlog([FOLLOWER_A_LAG - 1, slow_lag - 1])),
         followers: [Delays { ship: Micros::ZERO, apply: APPLY_TIME }; 2],
         parallel_apply: !config.get(IN_ORDER),
         read_policy: match config.get(STRATEGY) {
@@ -114,7 +114,7 @@ pub(super) fn build_plan(config: &Config) -> Plan {
             ReadStrategy::Sticky => ReadPolicy::Sticky,
             ReadStrategy::Token => ReadPolicy::Token,
         },
-        initial_position: FIRST_ENTRY.saturating_sub(r2_lag),
+        initial_position: FIRST_ENTRY.saturating_sub(slow_lag),
         ..Plan::default()
     }
 }
@@ -143,54 +143,56 @@ fn script(config: &Config, backlog: Step) -> Script {
     script
 }
 
-/// Returns the example in which Ann posts and reloads, possibly on another device.
+/// Returns the example in which Ana posts and reloads, possibly on another device.
 fn read_your_writes(config: &Config) -> Script {
     const TOPIC: usize = 0;
 
-    let reader = User { device: config.get(SWITCH_DEVICE).into(), ..ANN };
+    let reader = User { device: config.get(SWITCH_DEVICE).into(), ..ANA };
     let follower = match config.get(READ_FROM) {
-        Follower::R1 => R1,
-        Follower::R2 => R2,
+        Follower::A => FOLLOWER_A,
+        Follower::B => FOLLOWER_B,
     };
     vec![
-        (Micros::ZERO, post(ANN, TOPIC, "Hello!")),
+        (Micros::ZERO, post(ANA, TOPIC, "Hello!")),
         (config.get(DELAY), load(reader, TOPIC, follower)),
     ]
 }
 
-/// Returns the example in which Cleo reads Ben's post from r1, and then reloads from r2.
+/// Returns the example in which Cleo reads Ben's post from one follower, and then the other.
 fn monotonic_reads(config: &Config) -> Script {
     const TOPIC: usize = 1;
 
-    let mut steps =
-        vec![(Micros::ZERO, post(BEN, TOPIC, "We won!")), (STEP_GAP, load(CLEO, TOPIC, R1))];
+    let mut steps = vec![
+        (Micros::ZERO, post(BEN, TOPIC, "We won!")),
+        (STEP_GAP, load(CLEO, TOPIC, FOLLOWER_A)),
+    ];
     if config.get(UNPIN) {
         steps.push((Micros::ZERO, Step::Unpin));
     }
-    steps.push((config.get(DELAY), load(CLEO, TOPIC, R2)));
+    steps.push((config.get(DELAY), load(CLEO, TOPIC, FOLLOWER_B)));
     steps
 }
 
-/// Returns the example in which Ann posts twice, and Cleo reads from r2.
+/// Returns the example in which Ana posts twice, and Cleo reads from Follower B.
 fn monotonic_writes(config: &Config) -> Script {
     const TOPIC: usize = 2;
 
     vec![
-        (Micros::ZERO, post(ANN, TOPIC, "I quit!")),
-        (STEP_GAP, overtaking_post(ANN, TOPIC, "Kidding!")),
-        (STEP_GAP.plus(config.get(DELAY)), load(CLEO, TOPIC, R2)),
+        (Micros::ZERO, post(ANA, TOPIC, "I quit!")),
+        (STEP_GAP, overtaking_post(ANA, TOPIC, "Kidding!")),
+        (STEP_GAP.plus(config.get(DELAY)), load(CLEO, TOPIC, FOLLOWER_B)),
     ]
 }
 
-/// Returns the example in which Ben reads Ann's post and replies, and Cleo reads from r2.
+/// Returns the example in which Ben reads Ana's post and replies, and Cleo reads from Follower B.
 fn writes_follow_reads(config: &Config) -> Script {
     const TOPIC: usize = 3;
 
     vec![
-        (Micros::ZERO, post(ANN, TOPIC, "Lunch?")),
-        (STEP_GAP, load(BEN, TOPIC, R1)),
+        (Micros::ZERO, post(ANA, TOPIC, "Lunch?")),
+        (STEP_GAP, load(BEN, TOPIC, FOLLOWER_A)),
         (Micros::ZERO, overtaking_post(BEN, TOPIC, "Yes, at 1!")),
-        (STEP_GAP.plus(config.get(DELAY)), load(CLEO, TOPIC, R2)),
+        (STEP_GAP.plus(config.get(DELAY)), load(CLEO, TOPIC, FOLLOWER_B)),
     ]
 }
 

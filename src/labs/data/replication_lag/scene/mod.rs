@@ -1,4 +1,4 @@
-//! The lab's scene: Ann writes to the leader, and reloads while the followers are catching up.
+//! The lab's scene: Ana writes to the leader, and reloads while the followers are catching up.
 
 #[cfg(test)]
 mod tests;
@@ -14,7 +14,7 @@ use super::ReplicationLag;
 use super::params::LAST_WRITE;
 use crate::follower_scene::{self, Captions, FIRST_LEADER, FOLLOWERS, Holding, Moment};
 
-/// Draws the servers as of `at`. Once Ann's page has loaded, it keeps showing that moment, because
+/// Draws the servers as of `at`. Once Ana's page has loaded, it keeps showing that moment, because
 /// the followers go on to catch up and would no longer explain her page.
 pub fn draw(
     history: &History<LeaderFollower<ReplicationLag>>,
@@ -39,7 +39,7 @@ pub fn draw(
     follower_scene::draw(&moment, &captions, max_posts, canvas)
 }
 
-/// Returns how long Ann's last write took to be acknowledged, and to be applied on each follower
+/// Returns how long Ana's last write took to be acknowledged, and to be applied on each follower
 /// that is drawn.
 pub fn stats(history: &History<LeaderFollower<ReplicationLag>>, at: Micros) -> Vec<Stat> {
     let moment = Moment::new(history, at.min(history.end()), 0);
@@ -66,17 +66,17 @@ pub fn stats(history: &History<LeaderFollower<ReplicationLag>>, at: Micros) -> V
 
 fn description(moment: &Moment) -> String {
     let written = moment.writes().count();
-    let mut text = format!("Ann has sent {written} of her three writes to the leader, p1.");
+    let mut text = format!("Ana has sent {written} of her three writes to the leader.");
     for node in FOLLOWERS {
         let is_visible =
             |(index, _): &(usize, &Write)| moment.holding(node, *index) == Holding::Visible;
         let applied = moment.writes().filter(is_visible).count();
-        text += &format!(" Follower {} has applied {applied}.", NAMES[node]);
+        text += &format!(" {} has {applied}.", NAMES[node]);
     }
     format!("{text} {}", ReplicationLag::outcome(&moment.store))
 }
 
-/// Says how soon after "saved" Ann reloaded, unless a failure came in between.
+/// Says how soon after "saved" Ana reloaded, unless a failure came in between.
 fn reload_delay(moment: &Moment) -> Option<String> {
     let page = moment.page().filter(|_| moment.store.outage.is_none())?;
     Some(match rounded_interval(moment.last_write()?.acked_at?, page.requested_at) {
@@ -143,9 +143,11 @@ fn explain_failover(store: &Store, leader: Node) -> String {
     let name = NAMES[leader];
     match store.lost() {
         lost if lost.is_empty() => format!("{name} has every saved order, so none is lost."),
-        _ if leader == FIRST_LEADER => "p1 said “saved” before writing to its disk.".to_owned(),
+        _ if leader == FIRST_LEADER => {
+            "The leader said “saved” before writing to its disk.".to_owned()
+        }
         lost if lost.indices().count() == 1 => {
-            format!("{name} took over without Ann’s last order.")
+            format!("{name} took over without Ana’s last order.")
         }
         lost => format!("{name} took over without {} saved orders.", lost.indices().count()),
     }

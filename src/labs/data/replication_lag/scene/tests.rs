@@ -37,17 +37,17 @@ fn extreme_settings_fit() {
 
 #[test]
 fn a_finished_run_shows_the_followers_as_they_were_at_the_reload() {
-    assert_eq!(final_text("delay=50ms", "r1/post/2"), "not received");
-    assert_eq!(final_text("delay=340ms", "r1/post/2"), "not applied");
+    assert_eq!(final_text("delay=50ms", "follower-a/post/2"), "not received");
+    assert_eq!(final_text("delay=340ms", "follower-a/post/2"), "not applied");
     assert_eq!(final_text("delay=340ms", "phone/post/2"), "✗ missing");
     assert_eq!(final_text("delay=350ms", "phone/post/2"), "✓ See you!");
 }
 
 #[test]
 fn a_promoted_follower_shows_what_it_received_and_what_is_lost() {
-    assert_eq!(final_text("scenario=failover", "r1/role"), "New leader r1");
-    assert_eq!(final_text("scenario=failover", "r1/post/2"), "✗ lost");
-    assert_eq!(final_text("scenario=failover;level=on", "r1/post/2"), "Order 103");
+    assert_eq!(final_text("scenario=failover", "follower-a/role"), "New leader (A)");
+    assert_eq!(final_text("scenario=failover", "follower-a/post/2"), "✗ lost");
+    assert_eq!(final_text("scenario=failover;level=on", "follower-a/post/2"), "Order 103");
 }
 
 #[test]

@@ -119,7 +119,7 @@ fn tested(moment: &Moment) -> Option<Tested<'_>> {
 }
 
 fn description(moment: &Moment) -> String {
-    let mut sentences = vec!["A leader, p1, copies posts to two followers, r1 and r2.".to_owned()];
+    let mut sentences = vec!["A leader copies posts to two followers.".to_owned()];
     for (_, write) in moment.writes() {
         sentences.push(format!("{} posts “{}”.", write.post.author.name, write.post.text));
     }
@@ -159,9 +159,9 @@ fn explain_anomaly(moment: &Moment, guarantee: Guarantee) -> &'static str {
         Guarantee::ReadYourWrites if moment.store.plan.read_policy == ReadPolicy::Token => {
             "Without a token, the follower doesn’t wait."
         }
-        Guarantee::ReadYourWrites => "The follower answered before Ann’s post got there.",
+        Guarantee::ReadYourWrites => "The follower answered before Ana’s post got there.",
         Guarantee::MonotonicReads => "This follower is behind, so the post vanishes.",
-        Guarantee::MonotonicWrites => "Ann’s second post overtook her first.",
+        Guarantee::MonotonicWrites => "Ana’s second post overtook her first.",
         Guarantee::WritesFollowReads => "The reply overtook the question.",
     }
 }

@@ -11,10 +11,10 @@ use crate::session_guarantees::narration::{GUARANTEES, last_page};
 
 /// What happens in each example, in two lines.
 const STORIES: [[&str; 2]; 4] = [
-    ["Ann posts", "and reloads"],
+    ["Ana posts", "and reloads"],
     ["Cleo reads", "and reloads"],
-    ["Ann posts", "twice"],
-    ["Ben replies", "to Ann"],
+    ["Ana posts", "twice"],
+    ["Ben replies", "to Ana"],
 ];
 const LINE_HEIGHT: f64 = 17.0;
 

@@ -34,8 +34,8 @@ fn extreme_settings_fit() {
 fn positions_match_the_chapters_example() {
     let link = "scenario=token;at=5100us";
     assert_eq!(text(link, "write/note"), "saved: #120");
-    assert_eq!(text(link, "r2/post/0"), "only at #97");
-    assert_eq!(text(link, "callout"), "The read waits until r2 has the post.");
+    assert_eq!(text(link, "follower-b/post/0"), "only at #97");
+    assert_eq!(text(link, "callout"), "The read waits until Follower B has the post.");
 }
 
 #[test]
