@@ -18,11 +18,13 @@ pub use narration::{quote_writes, rounded_interval};
 pub use plan::{
     CommitLevel, Delays, Failure, NAMES, Node, Plan, Post, ReadPolicy, ReadRequest, Step, User,
 };
-pub use reads::{Guarantee, Page};
+pub use reads::{Guarantee, Page, Routing};
 pub use record::{Event, Outage, Stage, Write, WriteSet};
 pub use store::{Scheduled, Store};
 
-use super::{Config, EventClass, History, Importance, Lab, Micros, Property, Queue, World};
+use super::{
+    Config, EventClass, Explanation, History, Importance, Lab, Micros, Property, Queue, World,
+};
 use crate::typed::Choices;
 
 /// The lab-specific part of a leader-follower simulation.
@@ -37,10 +39,8 @@ pub trait LeaderFollowerLab: Clone + Debug + Send + Sync + 'static {
 
     /// Builds the store's configuration and the users' script.
     fn plan(config: &Config) -> Plan;
-    /// Summarizes the result so far in one sentence.
-    fn outcome(store: &Store) -> String;
-    /// Returns the IDs of the violated invariants that the summary explains.
-    fn explained_violations(store: &Store) -> &'static [&'static str];
+    /// Says what has happened by time `at`, and why.
+    fn explain(history: &History<LeaderFollower<Self>>, at: Micros) -> Explanation;
     /// Returns the value of a metric at the end of a run.
     fn metric(store: &Store, metric: Self::Metric) -> Option<f64>;
 }
@@ -94,16 +94,12 @@ impl<S: LeaderFollowerLab> World for LeaderFollower<S> {
         }
     }
 
-    fn outcome(&self) -> Option<String> {
-        Some(S::outcome(&self.store))
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        Some(S::explain(history, at))
     }
 
     fn properties() -> &'static [Property<Self>] {
         S::invariants()
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        S::explained_violations(&history.world_at(at).store)
     }
 
     fn metric(history: &History<Self>, metric: Self::Metric) -> Option<f64> {

@@ -21,6 +21,25 @@ pub enum Guarantee {
     WritesFollowReads,
 }
 
+/// What the read policy did with a read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub enum Routing {
+    /// It left the choice to the load balancer.
+    Balanced,
+    /// It found nothing in the session to wait for, or to send to the leader for.
+    EmptySession,
+    /// It chose the leader, because the session had just written.
+    WithinWindow,
+    /// It left the choice to the load balancer, because the session's write was too old.
+    WindowExpired,
+    /// It kept the session on this server.
+    Pinned(Node),
+    /// The load balancer had forgotten that the session was on this server.
+    PinLost(Node),
+    /// It required the follower to have applied the log up to this write.
+    Token(usize),
+}
+
 /// The result of a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Page {
@@ -28,6 +47,8 @@ pub struct Page {
     pub request: ReadRequest,
     /// The server that responded.
     pub from: Node,
+    /// What the read policy did.
+    pub routing: Routing,
     /// The time of the request.
     pub requested_at: Micros,
     /// The time of the response.
@@ -80,34 +101,50 @@ impl Store {
             return Event::ReadBlocked(request, write);
         }
 
-        let preferred = self.preferred_server(request);
-        let server = self.new_leader().or(preferred).unwrap_or(request.routed_to);
-        self.serve_read(request, server, now)
+        let preferred = match self.routing(request) {
+            Routing::WithinWindow => INITIAL_LEADER,
+            Routing::Pinned(server) => server,
+            _ => request.routed_to,
+        };
+        self.serve_read(request, self.new_leader().unwrap_or(preferred), now)
     }
 
-    /// Returns the server that the read policy picks, if it overrides the load balancer.
-    fn preferred_server(&self, request: ReadRequest) -> Option<Node> {
+    /// Returns the read that a follower is holding, if any.
+    pub fn blocked_read(&self) -> Option<ReadRequest> {
+        self.blocked_read.map(|(request, _)| request)
+    }
+
+    /// Returns what the read policy would do with a read now.
+    pub fn routing(&self, request: ReadRequest) -> Routing {
         match self.plan.read_policy {
+            ReadPolicy::None => Routing::Balanced,
             ReadPolicy::Leader(window) => {
-                let acked_at = self.log[self.last_write(request)?].acked_at?;
-                (self.queue.now().minus(acked_at) < window).then_some(INITIAL_LEADER)
+                match self.last_write(request).and_then(|write| self.log[write].acked_at) {
+                    Some(at) if self.queue.now().minus(at) < window => Routing::WithinWindow,
+                    Some(_) => Routing::WindowExpired,
+                    None => Routing::EmptySession,
+                }
             }
             ReadPolicy::Sticky => {
-                self.session_pages(request, self.sticky_from).next().map(|page| page.from)
+                let server = |skip| self.session_pages(request, skip).next().map(|page| page.from);
+                let pinned = server(self.sticky_from).map(Routing::Pinned);
+                pinned.or_else(|| server(0).map(Routing::PinLost)).unwrap_or(Routing::Balanced)
             }
-            ReadPolicy::None | ReadPolicy::Token => None,
+            ReadPolicy::Token => {
+                let seen = self.session_pages(request, 0).flat_map(|page| page.shown.indices());
+                let token = seen.chain(self.last_write(request)).max();
+                token.map_or(Routing::EmptySession, Routing::Token)
+            }
         }
     }
 
     /// Returns the write in the session's token if the chosen server has not yet applied everything
     /// up to it.
     pub(super) fn awaited_write(&self, request: ReadRequest) -> Option<usize> {
-        if self.plan.read_policy != ReadPolicy::Token || self.outage.is_some() {
+        let (Routing::Token(token), None) = (self.routing(request), self.outage) else {
             return None;
-        }
+        };
 
-        let seen = self.session_pages(request, 0).flat_map(|page| page.shown.indices());
-        let token = seen.chain(self.last_write(request)).max()?;
         let visible = self.visible(request.routed_to);
         (0..=token).any(|write| !visible.contains(write)).then_some(token)
     }
@@ -126,6 +163,7 @@ impl Store {
         let page = Page {
             request,
             from: server,
+            routing: self.routing(request),
             requested_at,
             responded_at: self.queue.now(),
             shown,

@@ -80,6 +80,25 @@ impl Store {
         self.outage?.leader
     }
 
+    /// Returns whether a server has failed and not come back.
+    pub fn is_down(&self, node: Node) -> bool {
+        self.outage.is_some_and(|outage| match outage.leader {
+            Some(leader) => node == INITIAL_LEADER && node != leader,
+            None => node == INITIAL_LEADER || outage.failure == Failure::PowerOutage,
+        })
+    }
+
+    /// Returns whether the latest write can't be acknowledged until a follower confirms it.
+    pub fn awaits_follower(&self) -> bool {
+        let is_pending = self.log.last().is_some_and(|write| write.acked_at.is_none());
+        is_pending && matches!(self.plan.level, CommitLevel::Remote(_))
+    }
+
+    /// Returns whether the leader will stop waiting for a follower at some point.
+    pub fn has_deadline(&self) -> bool {
+        self.deadline.is_some()
+    }
+
     /// Returns the writes a server still has after the failure, if any.
     pub fn surviving_writes(&self, node: Node) -> WriteSet {
         let min_stage = match self.outage.map(|outage| outage.failure) {

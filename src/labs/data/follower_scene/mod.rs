@@ -112,7 +112,9 @@ impl Painter<'_> {
         let state = match (write.acked_at, &self.captions.saved) {
             (Some(_), Some(text)) => text,
             (Some(_), None) => "saved",
-            (None, _) if moment.store.is_partitioned => "stuck saving",
+            (None, _) if moment.store.is_partitioned && moment.store.awaits_follower() => {
+                "stuck saving"
+            }
             (None, _) => "saving…",
         };
         let anchor = route.point_at(0.5).offset(0.0, -14.0);

@@ -1,8 +1,8 @@
 //! What is true of one page's posts and readers at one time.
 
 use hb_sim::leader_follower::{
-    Failure, LeaderFollower, LeaderFollowerLab, Node, Page, ReadRequest, Scheduled, Stage, Step,
-    Store, User, Write,
+    LeaderFollower, LeaderFollowerLab, Node, Page, ReadRequest, Scheduled, Stage, Step, Store,
+    User, Write,
 };
 use hb_sim::{History, Micros, World};
 
@@ -51,10 +51,7 @@ impl Moment {
     ) -> Self {
         let world = history.world_at(at);
         let pending = world.queue().iter().map(|(due, event)| (due, *event)).collect();
-
-        let mut pages = history.last().store.pages.iter();
-        let blocked = pages.find(|page| (page.requested_at..page.responded_at).contains(&at));
-        let blocked_read = blocked.map(|page| page.request);
+        let blocked_read = world.store.blocked_read();
 
         let only_follower = only_follower(&history.last().store, topic);
         Self { store: world.store, at, topic, pending, blocked_read, only_follower }
@@ -115,12 +112,17 @@ impl Moment {
 
     /// Returns who is reading or read last, or else who is about to.
     pub fn reader(&self) -> Option<User> {
+        self.request().map(|request| request.user)
+    }
+
+    /// Returns the current or latest read, or else the first one to come.
+    pub fn request(&self) -> Option<ReadRequest> {
         let planned = self.store.plan.script.iter().find_map(|(_, step)| match step {
             Step::Read(request) if request.topic == self.topic => Some(*request),
             _ => None,
         });
         let latest = self.pages().last().map(|page| page.request);
-        self.blocked_read.or(latest).or(planned).map(|request| request.user)
+        self.blocked_read.or(latest).or(planned)
     }
 
     /// Returns whether the latest post comes from the reader's phone.
@@ -137,14 +139,6 @@ impl Moment {
     pub fn earlier_page(&self) -> Option<&Page> {
         let mut own = self.pages().filter(|page| Some(page.request.user) == self.reader());
         own.next().filter(|first| Some(*first) != self.page())
-    }
-
-    /// Returns whether a server has failed and not come back.
-    pub fn is_down(&self, node: Node) -> bool {
-        self.store.outage.is_some_and(|outage| match outage.leader {
-            Some(leader) => node == FIRST_LEADER && node != leader,
-            None => node == FIRST_LEADER || outage.failure == Failure::PowerOutage,
-        })
     }
 
     /// Returns what `node` has of the write at `index` in the log.

@@ -23,7 +23,7 @@ impl Painter<'_> {
     }
 
     fn server(&mut self, node: Node, key: &str) {
-        let is_down = self.moment.is_down(node);
+        let is_down = self.moment.store.is_down(node);
         let is_leader = node == self.moment.store.new_leader().unwrap_or(FIRST_LEADER);
         let tone = if is_leader { Tone::Navy } else { Tone::Gray };
         let actor = Actor::new(Icon::Component(Kind::Database), self.layout.server(node), tone);
@@ -53,7 +53,7 @@ impl Painter<'_> {
             let gap = |text| Cell::new(text, area, gap_tone).dashed();
             let post = |tone| Cell::new(write.post.text, area, tone);
             let cell = match moment.holding(node, index) {
-                Holding::Visible if moment.is_down(node) => post(Tone::Gray),
+                Holding::Visible if moment.store.is_down(node) => post(Tone::Gray),
                 Holding::Visible => post(tone_of(write.post.author)),
                 Holding::Backlogged => gap(backlog.unwrap_or("not here yet")),
                 Holding::NotApplied => gap("not applied"),
@@ -92,7 +92,7 @@ impl Painter<'_> {
                 .add_first_that_fits(format!("{key}/label"), [beside(28.0, "cut off", Tone::Red)]);
             return;
         }
-        if moment.is_down(FIRST_LEADER) {
+        if moment.store.is_down(FIRST_LEADER) {
             self.scene.add(key, Link::idle(route));
             return;
         }

@@ -1,12 +1,13 @@
 //! Declaration of the `replication-lag` lab: scenarios, metrics, and reference results.
 
-use super::narration::ReplicationLag;
 use super::params;
+use super::world::ReplicationLag;
 use hb_sim::leader_follower::LeaderFollower;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The `replication-lag` lab.
 pub static LAB: Lab = Lab {
+    version: 2,
     question: "The page said “saved.” Why is the comment gone after a reload?",
     parameters: params::PARAMETERS,
     slowdown: 5,
@@ -35,8 +36,8 @@ const SCENARIOS: &[Scenario] = &[
          doesn’t show it: find the commit level that fixes this.",
     ),
     Scenario::new("failover", "Leader failover").run("next-event=crash;delay=50ms").prompt(
-        "Order 103 was acknowledged, but only the old leader had it: raise the commit level until the \
-         order survives.",
+        "Order 103 was acknowledged, but only the old leader had it: raise the commit level until \
+         the order survives.",
     ),
     Scenario::new("wrong-follower", "Wrong follower promoted")
         .run("scenario=failover;level=on;promote=r2")

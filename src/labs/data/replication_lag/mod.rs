@@ -2,17 +2,22 @@
 //!
 //! Ana writes three times. Some time after the last acknowledgment, either she reloads or the
 //! leader fails. [`leader_follower`](hb_sim::leader_follower) implements the replication model, and
-//! `narration` defines her actions and describes the outcome.
+//! `params` defines her actions.
 
 mod declaration;
-mod narration;
+mod explanation;
+mod invariants;
+mod outcome;
 mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]
 pub mod view;
+mod world;
 
 pub use declaration::LAB;
 use declaration::Metric;
-pub use narration::ReplicationLag;
+pub use world::ReplicationLag;

@@ -26,10 +26,12 @@ parameters! {
     NEXT_EVENT: NextEvent =
         Parameter::choice("next-event", "Next event", NextEvent::Reload.as_default())
             .help("What happens after Ana’s three writes.");
-    READ_FROM: Server = Parameter::choice("read-from", "Reload served by", Server::FollowerA.as_default())
-        .help(
-            "The server that the load balancer picks. After a failure, it’s always the new leader.",
-        );
+    READ_FROM: Server =
+        Parameter::choice("read-from", "Reload served by", Server::FollowerA.as_default())
+            .help(
+                "The server that the load balancer picks. After a failure, it’s always the new \
+                 leader.",
+            );
     PARTITION: bool = Parameter::switch("partition", "Partition the followers", false)
         .help("The leader loses contact with both followers just before the last write.");
     LEVEL: SynchronousCommit =
@@ -46,9 +48,10 @@ parameters! {
         );
     PROMOTE: Promotion = Parameter::choice("promote", "Promote", Promotion::MostRecent.as_default())
         .help("The follower that takes over if the leader dies.");
-    FOLLOWER_A_DELAY: Micros = Parameter::time("r1-delay", "Network delay to Follower A", (1, 300), 100, 1)
-        .group("Latency")
-        .help("Time from the leader’s disk to Follower A’s memory. The ack takes just as long.");
+    FOLLOWER_A_DELAY: Micros =
+        Parameter::time("r1-delay", "Network delay to Follower A", (1, 300), 100, 1)
+            .group("Latency")
+            .help("Time from the leader’s disk to Follower A’s memory. The ack takes as long.");
     FOLLOWER_B_EXTRA_DELAY: Micros =
         Parameter::time("r2-extra-delay", "Extra delay to Follower B", (0, 500), 300, 10)
             .help("Follower B is farther from the leader than Follower A.");
@@ -143,6 +146,11 @@ pub(super) fn build_plan(config: &Config) -> Plan {
         bytes_per_write: Some(WRITE_BYTES),
         ..Plan::default()
     }
+}
+
+/// Returns whether the plan includes a failure, in which case Ana's writes are orders.
+pub(super) fn has_failure(plan: &Plan) -> bool {
+    plan.script.iter().any(|(_, step)| matches!(step, Step::Fail(_)))
 }
 
 /// Returns Ana's three writes, any failure, and her reload, each with the delay before it.

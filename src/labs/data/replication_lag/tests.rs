@@ -1,7 +1,11 @@
 //! Tests of what happens to Ana's writes.
 
-use super::LAB;
-use hb_sim::link;
+use super::invariants::{NOTHING_LOST, READ_YOUR_WRITES};
+use super::{LAB, ReplicationLag};
+use hb_sim::leader_follower::LeaderFollower;
+use hb_sim::{InvariantStatus, link};
+
+hb_test_support::lab_helpers!(LeaderFollower<ReplicationLag>);
 
 /// Asserts the value of one metric at the end of a run.
 fn check(run: &str, metric: &str, expected: Option<i64>) {
@@ -46,4 +50,36 @@ fn partitioned_leader_loses_write_or_blocks() {
 fn sync_commit_requires_promoting_sync_follower() {
     check("scenario=wrong-follower", "lost", Some(1));
     check("scenario=wrong-follower;promote=most-recent", "lost", Some(0));
+}
+
+#[test]
+fn a_loss_names_its_cause() {
+    for (link, cause) in [
+        ("scenario=fallback;fallback=on;flush=5ms", "gave up waiting after 10"),
+        ("scenario=failover;fallback=on", "didn’t wait for a follower"),
+        ("scenario=wrong-follower", "Follower A has every order"),
+        ("next-event=restart;level=off;delay=0ms", "only in memory"),
+    ] {
+        let headline = explanation_of(&format!("{link};at=end")).headline;
+        assert!(headline.contains(cause), "{link}: {headline}");
+        assert_eq!(violations(link).len(), 2);
+    }
+}
+
+#[test]
+fn a_commit_hangs_forever_only_without_a_way_out() {
+    let hangs = |link| explanation_of(link).headline.contains("never");
+    assert!(hangs("scenario=fallback;fallback=off;at=end"));
+    assert!(!hangs("scenario=fallback;at=5s"));
+    assert!(!hangs("partition=on;at=895ms"));
+}
+
+#[test]
+fn a_hung_commit_tests_neither_invariant() {
+    for id in [NOTHING_LOST, READ_YOUR_WRITES] {
+        assert_eq!(
+            invariant_status("scenario=fallback;fallback=off", id),
+            InvariantStatus::NotTested
+        );
+    }
 }

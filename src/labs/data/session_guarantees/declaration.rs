@@ -1,12 +1,13 @@
 //! Declaration of the `session-guarantees` lab: scenarios, metrics, and reference results.
 
-use super::narration::SessionGuarantees;
 use super::params;
+use super::world::SessionGuarantees;
 use hb_sim::leader_follower::LeaderFollower;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The `session-guarantees` lab.
 pub static LAB: Lab = Lab {
+    version: 2,
     question: "A comment is missing, disappears, or shows up after its own reply. \
                Which fix prevents which anomaly?",
     parameters: params::PARAMETERS,

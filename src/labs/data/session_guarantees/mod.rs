@@ -2,17 +2,22 @@
 //! that fix them.
 //!
 //! A run plays one short example per guarantee. [`leader_follower`](hb_sim::leader_follower)
-//! implements the replication model, and `narration` checks the pages.
+//! implements the replication model, and `invariants` checks the pages.
 
 mod declaration;
-mod narration;
+mod explanation;
+mod invariants;
+mod outcome;
 mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]
 pub mod view;
+mod world;
 
 pub use declaration::LAB;
 use declaration::Metric;
-use narration::SessionGuarantees;
+pub use world::SessionGuarantees;

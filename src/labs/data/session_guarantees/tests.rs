@@ -1,9 +1,11 @@
 //! Tests of which mitigation fixes which page.
 
-use super::narration::{GUARANTEES, last_page};
+use super::world::{GUARANTEES, last_page};
 use super::{LAB, SessionGuarantees};
 use hb_sim::leader_follower::LeaderFollower;
-use hb_sim::{History, link};
+use hb_sim::{History, InvariantStatus, link};
+
+hb_test_support::lab_helpers!(LeaderFollower<SessionGuarantees>);
 
 /// Checks a run against `expected`, which has an `x` for each example that violates its own
 /// guarantee. No example may violate another example's guarantee.
@@ -63,4 +65,24 @@ fn an_example_can_run_alone() {
         assert_eq!(LAB.engine.metric(&run, "violated"), Some(1), "{transcript}");
         assert!(transcript.contains(&format!("violated ({example})")), "{transcript}");
     }
+}
+
+#[test]
+fn a_lost_sticky_session_is_blamed_only_if_there_was_one() {
+    let is_blamed = |settings: &str| {
+        let headline = explanation_of(&format!("scenario=unpinned;{settings}")).headline;
+        headline.contains("lost Cleo’s sticky session and moved her from Follower A to Follower B")
+    };
+
+    assert!(is_blamed("delay=20ms"));
+    assert!(is_blamed("delay=1ms;read-from=r2"));
+    assert!(is_blamed("at=300ms"));
+    assert!(!is_blamed("at=100ms"));
+    assert!(!is_blamed("strategy=none"));
+}
+
+#[test]
+fn a_guarantee_is_hidden_without_its_example() {
+    let status = invariant_status("example=monotonic-reads", "read-your-writes");
+    assert_eq!(status, InvariantStatus::NotApplicable);
 }

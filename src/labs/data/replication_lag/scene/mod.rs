@@ -5,13 +5,13 @@ mod tests;
 
 use hb_diagram::scene::{Canvas, Scene, Stat, Tone};
 use hb_sim::leader_follower::{
-    CommitLevel, LeaderFollower, LeaderFollowerLab, NAMES, Node, Page, Stage, Step, Store, Write,
-    rounded_interval,
+    LeaderFollower, LeaderFollowerLab, NAMES, Stage, Write, rounded_interval,
 };
+use hb_sim::prose::machine_letter;
 use hb_sim::{History, Micros};
 
 use super::ReplicationLag;
-use super::params::LAST_WRITE;
+use super::params::{LAST_WRITE, has_failure};
 use crate::follower_scene::{self, Captions, FIRST_LEADER, FOLLOWERS, Holding, Moment};
 
 /// Draws the servers as of `at`. Once Ana's page has loaded, it keeps showing that moment, because
@@ -24,14 +24,14 @@ pub fn draw(
     let loaded_at = history.last().store.pages.first().map(|page| page.responded_at);
     let moment = Moment::new(history, at.min(loaded_at.unwrap_or(history.end())), 0);
 
-    let store = &moment.store;
-    let has_orders = store.plan.script.iter().any(|(_, step)| matches!(step, Step::Fail(_)));
+    let explanation = ReplicationLag::explain(history, at);
+    let has_orders = has_failure(&moment.store.plan);
     let captions = Captions {
-        description: description(&moment),
+        description: description(&explanation.headline, &moment),
         noun: if has_orders { "order" } else { "post" },
         read_note: reload_delay(&moment),
         verdict: verdict(&moment),
-        callout: callout(&moment),
+        callout: explanation.callout,
         ..Captions::default()
     };
     // A failover can lose more than the newest write, so orders get more rows.
@@ -46,7 +46,7 @@ pub fn stats(history: &History<LeaderFollower<ReplicationLag>>, at: Micros) -> V
     let write = moment.store.log.get(LAST_WRITE);
     let interval = |start: Option<Micros>, end: Option<Micros>| match (start, end) {
         (Some(start), Some(end)) => rounded_interval(start, end).to_string(),
-        (Some(start), None) if at < history.end() => {
+        (Some(start), None) if at < history.end() && moment.store.outage.is_none() => {
             format!("{} ms so far", rounded_interval(start, at).0 / 1_000)
         }
         _ => "–".to_owned(),
@@ -59,21 +59,32 @@ pub fn stats(history: &History<LeaderFollower<ReplicationLag>>, at: Micros) -> V
     let reached_at = |node, stage| write.and_then(|write| write.reached_at(node, stage));
     for node in FOLLOWERS.into_iter().filter(|node| moment.involves(*node)) {
         let lag = interval(reached_at(FIRST_LEADER, Stage::Disk), reached_at(node, Stage::Applied));
-        stats.push(Stat::new(format!("Lag of {}", NAMES[node]), lag, Tone::Ink));
+        stats.push(Stat::new(format!("Total lag of {}", machine_letter(node - 1)), lag, Tone::Ink));
     }
     stats
 }
 
-fn description(moment: &Moment) -> String {
+fn description(headline: &str, moment: &Moment) -> String {
     let written = moment.writes().count();
-    let mut text = format!("Ana has sent {written} of her three writes to the leader.");
+    let mut text = format!("{headline} Ana has sent {written} of her three writes to the leader.");
     for node in FOLLOWERS {
         let is_visible =
             |(index, _): &(usize, &Write)| moment.holding(node, *index) == Holding::Visible;
         let applied = moment.writes().filter(is_visible).count();
-        text += &format!(" {} has {applied}.", NAMES[node]);
+        let verb = if moment.page().is_some() { "had" } else { "has" };
+        text += &format!(" {} {verb} {applied} of them.", NAMES[node]);
     }
-    format!("{text} {}", ReplicationLag::outcome(&moment.store))
+
+    if moment.store.is_partitioned {
+        text += " A partition has cut off the followers.";
+    }
+    if FOLLOWERS.into_iter().all(|node| moment.store.is_down(node)) {
+        text += " All three servers are down.";
+    } else if moment.store.is_down(FIRST_LEADER) {
+        let role = if moment.store.new_leader().is_some() { "old leader" } else { "leader" };
+        text += &format!(" The {role} is down.");
+    }
+    text
 }
 
 /// Says how soon after "saved" Ana reloaded, unless a failure came in between.
@@ -92,63 +103,4 @@ fn verdict(moment: &Moment) -> Option<(String, Tone)> {
         _ => ("✗ Saved, but missing", Tone::Red),
     };
     Some((text.to_owned(), tone))
-}
-
-fn callout(moment: &Moment) -> Option<String> {
-    let store = &moment.store;
-    let last = store.log.get(LAST_WRITE)?;
-    if let Some(leader) = store.new_leader() {
-        return Some(explain_failover(store, leader));
-    }
-    if let Some(page) = moment.page() {
-        return Some(explain_page(moment, page, last));
-    }
-
-    if store.outage.is_some() {
-        return Some("There is no leader, so replication has stopped.".to_owned());
-    }
-
-    let waits_for_follower = matches!(store.plan.level, CommitLevel::Remote(_));
-    let text = match last.acked_at {
-        None if !waits_for_follower => return None,
-        None if store.is_partitioned => "The leader waits for a follower that it can’t reach.",
-        None => "The leader waits for a follower to confirm.",
-        Some(_) if last.acked_by.is_some() => "One follower has confirmed, so it’s saved.",
-        Some(_) if waits_for_follower => "The leader gave up waiting, and said “saved.”",
-        Some(_) => "“Saved” doesn’t wait for the followers.",
-    };
-    Some(text.to_owned())
-}
-
-fn explain_page(moment: &Moment, page: &Page, last: &Write) -> String {
-    if page.from == FIRST_LEADER {
-        return "The leader always has her latest comment.".to_owned();
-    }
-
-    let name = NAMES[page.from];
-    let is_confirmed_elsewhere = last.acked_by.is_some_and(|node| node != page.from);
-    let waits_for_apply = moment.store.plan.level == CommitLevel::Remote(Stage::Applied);
-    match moment.holding(page.from, LAST_WRITE) {
-        Holding::Visible if last.acked_by == Some(page.from) && waits_for_apply => {
-            format!("“Saved” waited until {name} applied her comment.")
-        }
-        Holding::Visible => format!("{name} applied her comment before she reloaded."),
-        _ if is_confirmed_elsewhere => "The leader waited only for the other follower.".to_owned(),
-        Holding::NotApplied => "The follower hadn’t applied her comment yet.".to_owned(),
-        _ => "The follower answered before it got her comment.".to_owned(),
-    }
-}
-
-fn explain_failover(store: &Store, leader: Node) -> String {
-    let name = NAMES[leader];
-    match store.lost() {
-        lost if lost.is_empty() => format!("{name} has every saved order, so none is lost."),
-        _ if leader == FIRST_LEADER => {
-            "The leader said “saved” before writing to its disk.".to_owned()
-        }
-        lost if lost.indices().count() == 1 => {
-            format!("{name} took over without Ana’s last order.")
-        }
-        lost => format!("{name} took over without {} saved orders.", lost.indices().count()),
-    }
 }

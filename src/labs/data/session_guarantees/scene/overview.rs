@@ -1,13 +1,13 @@
 //! The last page of every example, side by side, to compare which guarantees a fix restores.
 
 use hb_diagram::scene::{Canvas, Label, Point, Rect, Scene, Tone};
-use hb_sim::leader_follower::{LeaderFollower, LeaderFollowerLab};
+use hb_sim::leader_follower::{LeaderFollower, LeaderFollowerLab, Routing};
 use hb_sim::prose::capitalize;
 use hb_sim::{History, Micros};
 
 use crate::follower_scene::add_phone;
 use crate::session_guarantees::SessionGuarantees;
-use crate::session_guarantees::narration::{GUARANTEES, last_page};
+use crate::session_guarantees::world::{GUARANTEES, last_page};
 
 /// What happens in each example, in two lines.
 const STORIES: [[&str; 2]; 4] = [
@@ -25,8 +25,8 @@ pub fn draw(
     canvas: Canvas,
 ) -> Scene {
     let store = history.world_at(at).store;
-    let outcome = SessionGuarantees::outcome(&store);
-    let mut scene = Scene::new(canvas, format!("There is one page for each guarantee. {outcome}"));
+    let headline = SessionGuarantees::explain(history, at).headline;
+    let mut scene = Scene::new(canvas, format!("{headline} There is one page for each guarantee."));
 
     for (example, ((guarantee, name), story)) in GUARANTEES.into_iter().zip(STORIES).enumerate() {
         let column = canvas.bounds().column(example, GUARANTEES.len());
@@ -36,6 +36,8 @@ pub fn draw(
         let user = page.map(|page| page.request.user);
         add_phone(&mut scene, &format!("{example}/phone"), phone, &store, user, page);
 
+        let was_moved = page.is_some_and(|page| matches!(page.routing, Routing::PinLost(_)));
+        let story = if was_moved { ["Cleo’s sticky", "session is lost"] } else { story };
         let line = |top: Point, row: usize| top.offset(0.0, row as f64 * LINE_HEIGHT);
         for (row, text) in story.into_iter().enumerate() {
             let label = Label::note(text, line(phone.above(32.0), row));

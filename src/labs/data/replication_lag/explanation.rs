@@ -1,0 +1,136 @@
+//! The words for each [`Outcome`].
+
+use hb_sim::leader_follower::{NAMES, Node, Stage, Store, WriteSet, quote_writes};
+use hb_sim::prose::format_thousands;
+use hb_sim::{Explanation, Micros, capitalize};
+
+use super::invariants::{NOTHING_LOST, READ_YOUR_WRITES};
+use super::outcome::{Ack, AckReason, Lag, Loss, Outcome};
+use super::params::WRITE_BYTES;
+use super::world::count;
+use crate::follower_scene::FIRST_LEADER;
+
+const WAITING: &str = "Ana is waiting for her last write to be acknowledged.";
+const GAVE_UP: &str = "The leader gave up waiting, and said “saved.”";
+
+impl Outcome {
+    /// Words the outcome. `store` supplies only the text of the writes.
+    pub fn explain(&self, store: &Store) -> Explanation {
+        match *self {
+            Self::Writing => Explanation::new("Ana is still writing."),
+            Self::Committing { awaits_follower: false } => Explanation::new(WAITING),
+            Self::Committing { awaits_follower: true } => Explanation::new(WAITING)
+                .with_callout("The leader waits for a follower to confirm."),
+            Self::Blocked { has_deadline } => explain_blocked(has_deadline),
+            Self::Saved(ack) => {
+                Explanation::new(describe_ack(ack)).with_callout(match ack.reason {
+                    AckReason::Alone => "“Saved” doesn’t wait for the followers.",
+                    AckReason::Confirmed(..) => "One follower has confirmed, so it’s saved.",
+                    AckReason::TimedOut => GAVE_UP,
+                })
+            }
+            Self::Shown { ack, from } => explain_shown(ack, from),
+            Self::Missing { ack, from, lag } => explain_missing(ack, from, lag),
+            Self::Leaderless => Explanation::new("There is no leader.")
+                .with_callout("There is no leader, so replication has stopped."),
+            Self::Survived { ack, leader } => {
+                let recovery = describe_recovery(leader);
+                Explanation::new(format!("{recovery} with all three orders. {}", describe_ack(ack)))
+                    .with_callout(format!("{recovery} with every saved order."))
+            }
+            Self::Lost { leader, lost, cause } => explain_loss(store, leader, lost, cause),
+        }
+    }
+}
+
+fn explain_blocked(has_deadline: bool) -> Explanation {
+    let prospect = if has_deadline {
+        "The leader waits until its timeout."
+    } else {
+        "Ana never sees “saved.”"
+    };
+    Explanation::new(format!("The last commit hangs because no follower responds. {prospect}"))
+        .with_callout("The leader waits for a follower that it can’t reach.")
+}
+
+fn explain_shown(ack: Ack, from: Node) -> Explanation {
+    let name = capitalize(NAMES[from]);
+    let callout = if from == FIRST_LEADER {
+        "The leader always has her latest comment.".to_owned()
+    } else if ack.reason == AckReason::Confirmed(from, Stage::Applied) {
+        format!("“Saved” waited until {name} applied it.")
+    } else {
+        format!("{name} applied it before she reloaded.")
+    };
+
+    Explanation::new(format!("{name} shows all three comments. {}", describe_ack(ack)))
+        .with_callout(callout)
+}
+
+fn explain_missing(ack: Ack, from: Node, lag: Lag) -> Explanation {
+    let name = NAMES[from];
+    let step = if lag.had_received { "applied" } else { "received" };
+    let detail = match lag.applied_after {
+        Some(delay) => format!(" The reload came {delay} too early."),
+        None if ack.reason == AckReason::TimedOut => format!(" {GAVE_UP}"),
+        None if lag.is_partitioned => " It’s cut off from the leader.".to_owned(),
+        None => String::new(),
+    };
+
+    let headline =
+        format!("Ana’s last comment is saved but missing: {name} hadn’t {step} it.{detail}");
+    let callout = match ack.reason {
+        AckReason::TimedOut => GAVE_UP,
+        AckReason::Confirmed(node, _) if node != from => {
+            "The leader waited only for the other follower."
+        }
+        _ if lag.had_received => "The follower hadn’t applied her comment yet.",
+        _ => "The follower answered before it got her comment.",
+    };
+    Explanation::new(headline).with_callout(callout).violating(&[READ_YOUR_WRITES])
+}
+
+fn explain_loss(store: &Store, leader: Node, lost: WriteSet, cause: Option<Loss>) -> Explanation {
+    let recovery = describe_recovery(leader);
+    let bytes = format_thousands(count(lost) * WRITE_BYTES);
+    let result = format!("{recovery} without {} ({bytes} log bytes).", quote_writes(store, lost));
+
+    let explanation = match cause {
+        Some(Loss::TimedOut(wait)) => Explanation::new(format!(
+            "{result} The old leader gave up waiting after {wait}, and acknowledged anyway."
+        ))
+        .with_callout("The old leader gave up waiting, and said “saved.”"),
+        Some(Loss::Erased(node)) => {
+            let reason = format!("{} had the last order only in memory.", capitalize(NAMES[node]));
+            Explanation::new(format!("{result} {reason}")).with_callout(reason)
+        }
+        Some(Loss::PassedOver(node)) => {
+            let name = NAMES[node];
+            Explanation::new(format!("{result} {name} has every order, but wasn’t promoted."))
+                .with_callout(format!("{name} has the order, but wasn’t promoted."))
+        }
+        Some(Loss::Unreplicated) => {
+            Explanation::new(format!("{result} The old leader didn’t wait for a follower."))
+                .with_callout(format!("{recovery} without Ana’s last order."))
+        }
+        None => Explanation::new(result),
+    };
+    explanation.violating(&[NOTHING_LOST, READ_YOUR_WRITES])
+}
+
+fn describe_ack(ack: Ack) -> String {
+    match (ack.reason, ack.latency) {
+        (AckReason::TimedOut, wait) => {
+            format!("Ana saw “saved” after {wait}, when the leader gave up waiting.")
+        }
+        (_, Micros::ZERO) => "Ana saw “saved” immediately.".to_owned(),
+        (_, wait) => format!("Ana saw “saved” after {wait}."),
+    }
+}
+
+fn describe_recovery(leader: Node) -> String {
+    match leader {
+        FIRST_LEADER => "The leader restarted".to_owned(),
+        _ => format!("{} took over", NAMES[leader]),
+    }
+}

@@ -1,0 +1,93 @@
+//! The words for each [`Outcome`].
+
+use hb_sim::leader_follower::{Guarantee, NAMES, Page, Routing};
+use hb_sim::{Explanation, Micros, join_names};
+
+use super::invariants;
+use super::outcome::{Cause, Outcome, Read};
+use super::world::GUARANTEES;
+
+impl Outcome {
+    /// Words the outcome.
+    pub fn explain(&self) -> Explanation {
+        let headline = match self.cause {
+            Some(cause) => format!("{} {}", self.summary(), describe_cause(cause)),
+            None => self.summary(),
+        };
+        let violations = if self.violated.is_empty() { &[] } else { invariants::IDS };
+        let explanation = Explanation::new(headline).violating(violations);
+
+        match self.read {
+            Read::Pending => explanation,
+            Read::Unpinned => {
+                explanation.with_callout("The load balancer has lost its sticky sessions.")
+            }
+            Read::Blocked(node) => explanation
+                .with_callout(format!("The read waits until {} has the post.", NAMES[node])),
+            Read::Kept { page, is_behind } => {
+                explanation.with_callout(describe_success(&page, is_behind))
+            }
+            Read::Broken { page, guarantee } => {
+                explanation.with_callout(describe_anomaly(&page, guarantee))
+            }
+        }
+    }
+
+    fn summary(&self) -> String {
+        match self.violated.len() {
+            0 if self.finished == GUARANTEES.len() => match self.longest_wait {
+                Micros::ZERO => "All four hold in this run, and no read blocks.".to_owned(),
+                wait => format!("All four hold in this run, but reads block for up to {wait}."),
+            },
+            0 if self.is_over => "No anomalies in this run.".to_owned(),
+            0 => "No anomalies so far.".to_owned(),
+            count if count == GUARANTEES.len() => {
+                "Each of the four pages violates a different guarantee.".to_owned()
+            }
+            _ => format!("Violated: {}.", join_names(&self.violated)),
+        }
+    }
+}
+
+fn describe_cause(cause: Cause) -> String {
+    match cause {
+        Cause::NewSession => {
+            "Ana’s other device is a new session, so no guarantee applies.".to_owned()
+        }
+        Cause::WindowExpired => "Ana reloaded after her leader read window had ended.".to_owned(),
+        Cause::Moved { from, to } => format!(
+            "The load balancer lost Cleo’s sticky session and moved her from {} to {}.",
+            NAMES[from], NAMES[to]
+        ),
+    }
+}
+
+fn describe_anomaly(page: &Page, guarantee: Guarantee) -> &'static str {
+    match (Cause::of(page), guarantee) {
+        (Some(Cause::NewSession), _) => "This session has no record of Ana’s post.",
+        (Some(Cause::WindowExpired), _) => "The window ended before this follower caught up.",
+        (Some(Cause::Moved { .. }), _) => "The load balancer lost Cleo’s sticky session.",
+        (None, Guarantee::ReadYourWrites) => "The follower answered before Ana’s post got there.",
+        (None, Guarantee::MonotonicReads) => "This follower is behind, so the post vanishes.",
+        (None, Guarantee::MonotonicWrites) => "Ana’s second post overtook her first.",
+        (None, Guarantee::WritesFollowReads) => "The reply overtook the question.",
+    }
+}
+
+fn describe_success(page: &Page, is_behind: bool) -> String {
+    if page.waited() > Micros::ZERO {
+        return format!("The follower waited {} for the post to arrive.", page.waited());
+    }
+
+    let text = match page.routing {
+        _ if is_behind => "The follower is behind, but this page makes sense.",
+        Routing::WithinWindow => "The leader always has the latest post.",
+        Routing::Pinned(_) => "Both reads go to one follower, so nothing vanishes.",
+        Routing::Token(_) => "The follower already had the token’s entry.",
+        Routing::Balanced
+        | Routing::EmptySession
+        | Routing::WindowExpired
+        | Routing::PinLost(_) => "The follower happened to catch up in time.",
+    };
+    text.to_owned()
+}

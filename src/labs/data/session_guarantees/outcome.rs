@@ -1,0 +1,119 @@
+//! Which guarantees have been violated, and what happened in the example on screen.
+
+use hb_sim::leader_follower::{Event, Guarantee, LeaderFollower, Node, Page, Routing, Store};
+use hb_sim::{History, Micros};
+
+use super::world::{GUARANTEES, SessionGuarantees, last_page, violated_names};
+
+/// The results at one moment.
+#[derive(Clone, Debug)]
+pub(super) struct Outcome {
+    /// The names of the guarantees violated so far.
+    pub violated: Vec<&'static str>,
+    /// How many examples have loaded their last page.
+    pub finished: usize,
+    pub is_over: bool,
+    pub longest_wait: Micros,
+    /// The example that is playing, or once the run is over, the one that explains it best.
+    pub example: usize,
+    /// When that example's last page loaded, if it has.
+    pub loaded_at: Option<Micros>,
+    pub read: Read,
+    /// What kept a read strategy from preventing an anomaly, in any example so far.
+    pub cause: Option<Cause>,
+}
+
+/// Why a read strategy didn't protect a read.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Cause {
+    /// The reader wrote in another session.
+    NewSession,
+    /// The read came too long after the write to go to the leader.
+    WindowExpired,
+    /// The load balancer lost the sticky session, and moved it to another follower.
+    Moved { from: Node, to: Node },
+}
+
+/// The state of the read that ends an example.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Read {
+    /// It hasn't been sent.
+    Pending,
+    /// It hasn't been sent, and the load balancer has lost its sticky sessions.
+    Unpinned,
+    /// This follower is holding it.
+    Blocked(Node),
+    /// Its page keeps the guarantee, though it may be behind the leader.
+    Kept { page: Page, is_behind: bool },
+    /// Its page violates the guarantee.
+    Broken { page: Page, guarantee: Guarantee },
+}
+
+impl Outcome {
+    /// Reads the run up to `at`.
+    pub fn at(history: &History<LeaderFollower<SessionGuarantees>>, at: Micros) -> Self {
+        let store = &history.world_at(at).store;
+        let is_over = at >= history.end();
+        let example = choose_example(store, is_over);
+        let page = last_page(store, example);
+
+        let mut since_post =
+            history.events_until(at).rev().take_while(|event| !matches!(event, Event::Posted(_)));
+        let read = match (store.blocked_read(), page) {
+            (Some(request), _) => Read::Blocked(request.routed_to),
+            (None, Some(page)) => Read::served(store, *page),
+            (None, None) if since_post.any(|event| *event == Event::Unpinned) => Read::Unpinned,
+            (None, None) => Read::Pending,
+        };
+
+        Self {
+            violated: violated_names(store),
+            finished: (0..GUARANTEES.len()).filter_map(|index| last_page(store, index)).count(),
+            is_over,
+            longest_wait: store.pages.iter().map(Page::waited).max().unwrap_or_default(),
+            example,
+            loaded_at: page.map(|page| page.responded_at),
+            read,
+            cause: store.pages.iter().find_map(Cause::of),
+        }
+    }
+}
+
+impl Cause {
+    /// Returns the recorded cause of a page's anomaly, if it has both.
+    pub fn of(page: &Page) -> Option<Self> {
+        let (guarantee, cause) = match page.routing {
+            Routing::EmptySession => (Guarantee::ReadYourWrites, Self::NewSession),
+            Routing::WindowExpired => (Guarantee::ReadYourWrites, Self::WindowExpired),
+            Routing::PinLost(from) => {
+                (Guarantee::MonotonicReads, Self::Moved { from, to: page.from })
+            }
+            _ => return None,
+        };
+        (!page.missing_for(guarantee).is_empty()).then_some(cause)
+    }
+}
+
+impl Read {
+    fn served(store: &Store, page: Page) -> Self {
+        let mut guarantees = GUARANTEES.into_iter().map(|(guarantee, _)| guarantee);
+        if let Some(guarantee) = guarantees.find(|each| !page.missing_for(*each).is_empty()) {
+            return Self::Broken { page, guarantee };
+        }
+
+        let posts = store.log.iter().filter(|write| write.post.topic == page.request.topic);
+        Self::Kept { page, is_behind: page.shown.indices().count() < posts.count() }
+    }
+}
+
+/// A finished run shows the anomaly whose cause the headline gives, or else its first one.
+fn choose_example(store: &Store, is_over: bool) -> usize {
+    let chosen = if is_over {
+        let mut anomalies = store.pages.iter().filter(|page| !page.missing().is_empty());
+        let explained = anomalies.clone().find(|page| Cause::of(page).is_some());
+        explained.or_else(|| anomalies.next()).map(|page| page.request.topic)
+    } else {
+        store.log.last().map(|write| write.post.topic)
+    };
+    chosen.or_else(|| store.plan.post(0).map(|(post, _)| post.topic)).unwrap_or_default()
+}
