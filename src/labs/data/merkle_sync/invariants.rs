@@ -3,20 +3,32 @@
 use super::world::{MerkleSync, format_hashes, format_keys};
 use hb_sim::{Property, Violation, violated};
 
+pub(super) const FINDS_ALL: &str = "finds-all";
+pub(super) const FEW_HASHES: &str = "few-hashes";
+pub(super) const NOTHING_IN_VAIN: &str = "nothing-in-vain";
+
 /// The invariants, in display order.
 pub(super) const ALL: &[Property<MerkleSync>] = &[
-    Property::new("finds-all", "Every difference is found")
+    Property::new(FINDS_ALL, "Every difference is found")
         .description("By the end of the comparison, every differing key has been sent.")
+        .tested_when(has_sent_keys, "No keys have been sent.")
         .check(finds_all_differences),
-    Property::new("few-hashes", "The tree beats a flat list")
+    Property::new(FEW_HASHES, "The tree beats a flat list")
         .description("The tree compares no more hashes than a flat list with one hash per key.")
+        .tested_when(MerkleSync::is_done, "The comparison hasn’t finished.")
         .check(beats_flat_list),
-    Property::new("nothing-in-vain", "No overstreaming")
+    Property::new(NOTHING_IN_VAIN, "No overstreaming")
         .description("No key is sent that is already identical on both replicas.")
+        .tested_when(has_sent_keys, "No keys have been sent.")
         .check(no_overstreaming),
 ];
 
-fn finds_all_differences(world: &MerkleSync) -> Result<(), Violation> {
+fn has_sent_keys(world: &MerkleSync) -> bool {
+    world.keys_sent() > 0
+}
+
+/// Checks that a finished comparison has sent every stale key.
+pub(super) fn finds_all_differences(world: &MerkleSync) -> Result<(), Violation> {
     if !world.is_done() {
         return Ok(());
     }
@@ -36,7 +48,7 @@ fn finds_all_differences(world: &MerkleSync) -> Result<(), Violation> {
 }
 
 /// Checks that the tree has compared no more hashes than there are keys.
-pub(super) fn beats_flat_list(world: &MerkleSync) -> Result<(), Violation> {
+fn beats_flat_list(world: &MerkleSync) -> Result<(), Violation> {
     let hashes = world.hashes_compared();
     let keys = world.params().keys;
     if hashes <= keys {
@@ -46,7 +58,7 @@ pub(super) fn beats_flat_list(world: &MerkleSync) -> Result<(), Violation> {
 }
 
 /// Checks that the repair has sent no more keys than differ.
-pub(super) fn no_overstreaming(world: &MerkleSync) -> Result<(), Violation> {
+fn no_overstreaming(world: &MerkleSync) -> Result<(), Violation> {
     let surplus = world.keys_sent().saturating_sub(world.params().differences);
     if surplus == 0 {
         return Ok(());

@@ -5,10 +5,14 @@
 //! trip.
 
 mod declaration;
+mod explanation;
 mod invariants;
+mod outcome;
 mod params;
+#[cfg(test)]
+mod random_tests;
 mod replicas;
-mod scene;
+pub mod scene;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]
@@ -18,4 +22,4 @@ mod world;
 pub use declaration::LAB;
 use declaration::Metric;
 pub use params::Params;
-use world::MerkleSync;
+pub use world::MerkleSync;

@@ -2,6 +2,7 @@
 
 #![cfg(test)]
 
+use super::invariants::{FEW_HASHES, FINDS_ALL, NOTHING_IN_VAIN, finds_all_differences};
 use super::{LAB, MerkleSync, Metric};
 
 hb_test_support::lab_helpers!(MerkleSync);
@@ -47,4 +48,19 @@ fn only_scattered_differences_cost_more_than_flat_list() {
 
     // Adjacent keys cost two hashes each, plus at most four on each of ten levels for the edges.
     assert!(metric("scenario=together", Metric::Hashes) < 2 * 300 + 4 * 10);
+}
+
+#[test]
+fn each_invariant_can_be_violated() {
+    assert_eq!(violations("scenario=scattered"), [FEW_HASHES]);
+    assert_eq!(violations("scenario=short"), [NOTHING_IN_VAIN]);
+
+    let mut world = simulate("scenario=ten").last().clone();
+    world.differing.pop();
+    assert!(finds_all_differences(&world).is_err());
+}
+
+#[test]
+fn identical_replicas_do_not_test_the_search() {
+    assert_eq!(invariant_status("differences=0", FINDS_ALL), hb_sim::InvariantStatus::NotTested);
 }

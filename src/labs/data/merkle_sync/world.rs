@@ -7,11 +7,14 @@ use serde::Serialize;
 
 use super::Metric;
 use super::declaration::LAB;
-use super::invariants::{self, beats_flat_list, no_overstreaming};
+use super::invariants;
+use super::outcome::Outcome;
 use super::params::Params;
 use super::replicas::{HASH_BYTES, ROOT, Replicas};
 use hb_sim::prose::format_thousands;
-use hb_sim::{Config, EventClass, History, Importance, Lab, Micros, Property, Queue, World, cast};
+use hb_sim::{
+    Config, EventClass, Explanation, History, Importance, Lab, Micros, Property, Queue, World, cast,
+};
 
 /// The time for one request and response. Each response determines which hashes to request next.
 const ROUND_TRIP: Micros = Micros::from_millis(10);
@@ -24,7 +27,7 @@ pub struct MerkleSync {
     /// The nodes compared so far, in level order.
     compared: Vec<u32>,
     /// The differing nodes on the last level compared.
-    differing: Vec<u32>,
+    pub(super) differing: Vec<u32>,
     rounds: u32,
     is_done: bool,
     queue: Queue<Step>,
@@ -106,30 +109,6 @@ impl MerkleSync {
     /// Returns the bytes of hashes and keys sent so far, in one direction.
     pub fn bytes_sent(&self) -> u32 {
         self.hashes_compared() * HASH_BYTES + self.keys_sent() * self.params.entry_size
-    }
-
-    /// Says what the comparison has cost and found so far.
-    pub fn summary(&self) -> String {
-        let hashes = format_hashes(self.hashes_compared());
-        let keys = format_thousands(self.params.keys.into());
-        let flat_list_note = if self.hashes_compared() > self.params.keys {
-            format!("; a flat list needs only {keys}")
-        } else {
-            String::new()
-        };
-        let differences = self.params.differences;
-        let sent = format_keys(self.keys_sent());
-
-        match (self.rounds, self.is_done) {
-            (0, _) => format!("Each replica has built a Merkle tree over its {keys} keys."),
-            (_, false) => format!("{hashes} compared so far{flat_list_note}."),
-            _ if differences == 0 => format!("One hash confirms that all {keys} keys match."),
-            _ if self.keys_sent() > differences => format!(
-                "{hashes} compared and {sent} sent to repair {differences}: \
-                 leaves are sent in full."
-            ),
-            _ => format!("{hashes} compared to find {sent}{flat_list_note}."),
-        }
     }
 
     /// Compares the children of the nodes that differ, or the root at first, and schedules the next
@@ -229,20 +208,12 @@ impl World for MerkleSync {
         }
     }
 
-    fn outcome(&self) -> Option<String> {
-        Some(self.summary())
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain())
     }
 
     fn properties() -> &'static [Property<Self>] {
         invariants::ALL
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        let world = history.world_at(at);
-        match beats_flat_list(&world).and(no_overstreaming(&world)) {
-            Ok(()) => &[],
-            Err(_) => &["few-hashes", "nothing-in-vain"],
-        }
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {

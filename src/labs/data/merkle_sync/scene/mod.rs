@@ -19,6 +19,7 @@ use hb_sim::{History, Micros};
 
 use self::layout::{COLUMNS, LAST_BOXED_LEVEL, Layout};
 use super::MerkleSync;
+use super::outcome::Outcome;
 use super::replicas::{ROOT, Side};
 use super::world::{format_bytes, format_keys};
 
@@ -34,8 +35,9 @@ const MAX_THICK_TICKS: usize = 50;
 /// Draws the comparison as of `at`. The hashes and values are those from before the repair.
 pub fn draw(history: &History<MerkleSync>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.world_at(at);
+    let explanation = Outcome::at(history, at).explain();
     let mut painter = Painter {
-        scene: Scene::new(canvas, wording::description(&world)),
+        scene: Scene::new(canvas, wording::description(&explanation, &world)),
         layout: Layout { canvas, params: *world.params() },
         world: &world,
     };
@@ -52,8 +54,10 @@ pub fn draw(history: &History<MerkleSync>, at: Micros, canvas: Canvas) -> Scene 
     painter.copies();
 
     let center = canvas.bounds().below(canvas.pick(-22.0, -26.0));
-    let callout = Callout::new(&wording::callout(&world), center, canvas.bounds().width());
-    painter.scene.add("callout", callout);
+    if let Some(text) = &explanation.callout {
+        let callout = Callout::new(text, center, canvas.bounds().width());
+        painter.scene.add("callout", callout);
+    }
     painter.scene
 }
 
@@ -68,7 +72,7 @@ pub fn stats(history: &History<MerkleSync>, at: Micros) -> Vec<Stat> {
     if keys == COLUMNS {
         stats.push(Stat::new("Needed without a tree", keys.to_string(), Tone::Ink));
     } else {
-        stats.push(Stat::new("Round trips", world.rounds().to_string(), Tone::Ink));
+        stats.push(Stat::new("Hash round trips", world.rounds().to_string(), Tone::Ink));
         stats.push(Stat::new("Data sent", format_bytes(world.bytes_sent()), Tone::Ink));
     }
     stats
