@@ -7,8 +7,13 @@
 
 mod bloom;
 mod declaration;
+mod explanation;
+mod invariants;
+mod outcome;
 mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 #[cfg(test)]
 mod tests;
 mod tree;
@@ -19,4 +24,4 @@ mod world;
 pub use bloom::BloomFilter;
 pub use declaration::LAB;
 use declaration::Metric;
-use world::LsmTree;
+pub use world::LsmTree;

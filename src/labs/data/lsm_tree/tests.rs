@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use super::invariants::newest_entry_wins;
 use super::params::Compaction;
 use super::tree::{Check, Tree};
 use super::{LsmTree, Metric};
@@ -106,4 +107,19 @@ fn filters_skip_files_without_the_key() {
     let reads = |link| exact_metric(link, Metric::Reads);
     assert!(reads("lookups=absent;bits=10") < 0.02 * reads("lookups=absent"));
     assert!((0.9..1.2).contains(&reads("bits=10")));
+}
+
+#[test]
+fn a_lookup_of_an_overwritten_value_is_a_violation() {
+    let mut world = simulate("flushes=1").last().clone();
+    for value in world.expected.values_mut() {
+        *value += 1;
+    }
+    assert!(newest_entry_wins(&world).is_err());
+}
+
+#[test]
+fn levels_are_not_credited_before_the_first_merge() {
+    let callout = explanation_of("compaction=leveled;flushes=1;lookups=absent;at=end").callout;
+    assert!(!callout.unwrap().contains("level"));
 }

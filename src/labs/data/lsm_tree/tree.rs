@@ -154,6 +154,11 @@ impl Tree {
         file.id >= self.first_new_id
     }
 
+    /// Returns whether a lookup asks a Bloom filter before it reads a file.
+    pub fn has_filters(&self) -> bool {
+        self.bits_per_key > 0
+    }
+
     /// Writes an entry to the memtable.
     pub fn put(&mut self, key: u32, value: u32) {
         self.puts += 1;

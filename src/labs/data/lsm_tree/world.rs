@@ -4,12 +4,13 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
+use super::invariants;
+use super::outcome::Outcome;
 use super::params::{self, Compaction, Lookups};
 use super::tree::{Check, MEMTABLE_ENTRIES, Merge, Tree, float, ratio};
 use super::{LAB, Metric};
 use hb_sim::{
-    Config, EventClass, History, Lab, Micros, Property, Queue, Random, Violation, World, cast,
-    violated,
+    Config, EventClass, Explanation, History, Lab, Micros, Property, Queue, Random, World, cast,
 };
 
 /// The number of keys that can be written. They're even, so that absent keys, which are odd, fall
@@ -35,7 +36,7 @@ pub struct LsmTree {
     pub writes_done: u32,
     lookups: Lookups,
     /// The newest value of every key written, which the engine can't see.
-    expected: BTreeMap<u32, u32>,
+    pub(super) expected: BTreeMap<u32, u32>,
     flushes_done: u32,
     lookups_done: u32,
     write_random: Random,
@@ -206,20 +207,12 @@ impl World for LsmTree {
         }
     }
 
-    fn outcome(&self) -> Option<String> {
-        if self.flushes_done == 0 {
-            return Some("There are no files until the memtable fills up.".to_owned());
-        }
-        Some(format!(
-            "On average, each write goes to disk {:.1} times, and a lookup reads {:.2} of {}.",
-            self.tree.write_amplification()?,
-            self.files_per_lookup()?,
-            format_files(self.tree.files().count())
-        ))
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain())
     }
 
     fn properties() -> &'static [Property<Self>] {
-        INVARIANTS
+        invariants::ALL
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
@@ -231,21 +224,6 @@ impl World for LsmTree {
             Metric::Files => Some(float(world.tree.files().count())),
         }
     }
-}
-
-/// The lab's only invariant, which holds under every compaction strategy.
-const INVARIANTS: &[Property<LsmTree>] = &[Property::new("newest-wins", "The newest entry wins")
-    .description("A lookup returns the last value written to its key, or nothing if there is none.")
-    .check(newest_entry_wins)];
-
-fn newest_entry_wins(world: &LsmTree) -> Result<(), Violation> {
-    let Some(Step::Recorded(Event::LookedUp { key, value, .. })) = world.last_step else {
-        return Ok(());
-    };
-    if value == world.expected.get(&key).copied() {
-        return Ok(());
-    }
-    violated(format!("a lookup of key {key} didn’t return the last value written"))
 }
 
 /// Formats a file count, as in `1 file` or `6 files`.

@@ -19,6 +19,7 @@ use hb_sim::{History, Micros};
 use self::layout::Layout;
 use self::shelves::{Shelf, State};
 use super::LsmTree;
+use super::outcome::Outcome;
 use super::tree::{Check, MEMTABLE_ENTRIES};
 use super::world::{Event, Step};
 
@@ -36,11 +37,12 @@ const ARROW_ROOM: f64 = 12.0;
 /// Draws the tree as of `at`, and the write, flush, merge, or lookup that it has just done.
 pub fn draw(history: &History<LsmTree>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.world_at(at);
+    let explanation = Outcome::at(history, at).explain();
     let layout = Layout { canvas };
     let shelves = shelves::arrange(&world);
 
     let mut painter = Painter {
-        scene: Scene::new(canvas, wording::description(&world)),
+        scene: Scene::new(canvas, wording::description(&explanation, &world)),
         layout,
         world: &world,
         shelves: &shelves,
@@ -55,8 +57,10 @@ pub fn draw(history: &History<LsmTree>, at: Micros, canvas: Canvas) -> Scene {
         painter.overview();
     }
 
-    let callout = Callout::new(&wording::callout(&world), layout.callout(), layout.disk().width());
-    painter.scene.add("callout", callout);
+    if let Some(text) = &explanation.callout {
+        let callout = Callout::new(text, layout.callout(), layout.disk().width());
+        painter.scene.add("callout", callout);
+    }
     painter.scene
 }
 

@@ -1,7 +1,7 @@
 //! The scene's text.
 
 use hb_diagram::scene::Tone;
-use hb_sim::World as _;
+use hb_sim::{Explanation, World as _};
 
 use super::shelves::{Page, Shelf, State};
 use crate::lsm_tree::LsmTree;
@@ -13,17 +13,18 @@ use crate::lsm_tree::world::{Event, Step, format_files};
 const FEW_READS: usize = 3;
 
 /// Returns the scene's text equivalent.
-pub fn description(world: &LsmTree) -> String {
+pub fn description(explanation: &Explanation, world: &LsmTree) -> String {
     let step = match world.last_step {
         Some(Step::Wrote(key)) => format!("Key {key} is written to the memtable. "),
         Some(Step::Recorded(event)) => format!("{} ", world.describe(&event)),
         None => String::new(),
     };
     format!(
-        "The memtable holds {} of {MEMTABLE_ENTRIES} keys, and the disk has {}. {step}{}",
+        "{} The memtable holds {} of {MEMTABLE_ENTRIES} keys, and the disk has {}. {step}{}",
+        explanation.headline,
         world.tree.memtable.len(),
         format_files(world.tree.files().count()),
-        callout(world)
+        explanation.callout.as_deref().unwrap_or_default()
     )
 }
 
@@ -87,44 +88,4 @@ pub fn status(page: Page<'_>) -> [String; 2] {
         }
     };
     texts.map(str::to_owned)
-}
-
-/// Explains the latest step, in one line on a phone.
-pub fn callout(world: &LsmTree) -> String {
-    let event = match world.last_step {
-        Some(Step::Recorded(event)) => event,
-        Some(Step::Wrote(_)) | None => {
-            return "Writes collect in memory, sorted by key.".to_owned();
-        }
-    };
-    let filtered = world.checks.iter().filter(|check| **check == Check::Filtered).count();
-    let is_miss = |check: &Check| *check == Check::Missed;
-
-    match event {
-        Event::Flushed => "A full memtable becomes a new sorted file.".to_owned(),
-        Event::Merged(merge) if merge.outputs < merge.inputs => {
-            format!("Merging {} files into {} leaves fewer to search.", merge.inputs, merge.outputs)
-        }
-        Event::Merged(merge) => {
-            format!("Compaction rewrites {} as {}.", format_files(merge.inputs), merge.outputs)
-        }
-        Event::LookedUp { .. } if filtered > 0 => {
-            format!("Bloom filters rule out {} without a read.", format_files(filtered))
-        }
-        Event::LookedUp { value: Some(_), files_read: 0, .. } => {
-            "The newest writes are still in memory.".to_owned()
-        }
-        Event::LookedUp { .. } if world.tree.compaction == Compaction::Leveled => {
-            "Below level 0, a level’s files never overlap.".to_owned()
-        }
-        Event::LookedUp { value: Some(_), .. } => {
-            "A lookup tries memory, then each file in turn.".to_owned()
-        }
-        Event::LookedUp { key, files_read: 2.., .. } if world.checks.iter().all(is_miss) => {
-            format!("Every file’s range covers {key}, so all are read.")
-        }
-        Event::LookedUp { key, value: None, .. } => {
-            format!("Any file whose range covers {key} must be read.")
-        }
-    }
 }
