@@ -5,9 +5,14 @@
 //! rounds one at a time.
 
 mod declaration;
+mod explanation;
+mod invariants;
+mod outcome;
 mod params;
 mod protocol;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]
@@ -20,4 +25,4 @@ use params::GossipMode;
 pub use params::Params;
 pub use protocol::Epidemic;
 use protocol::{NodeState, Round};
-use world::Gossip;
+pub use world::Gossip;

@@ -58,6 +58,11 @@ impl Params {
             loss: config.get(LOSS),
         }
     }
+
+    /// Returns whether calls go on for as long as any node lacks the update.
+    pub const fn reaches_everyone(&self) -> bool {
+        self.stop_after.is_none() || self.anti_entropy_interval.is_some()
+    }
 }
 
 parameters! {

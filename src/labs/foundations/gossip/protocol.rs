@@ -75,6 +75,13 @@ pub struct Round {
     pub susceptible: u32,
 }
 
+impl Round {
+    /// Returns whether some nodes lack the update, and none is spreading it.
+    pub const fn is_stalled(&self) -> bool {
+        self.susceptible > 0 && self.infective == 0
+    }
+}
+
 /// How a call carried the update.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TransferKind {
@@ -186,12 +193,8 @@ impl Simulator {
     /// Returns `true` if another round should run. Nodes with no stop limit would call forever, so
     /// such a run ends once every node is informed.
     fn is_running(&self) -> bool {
-        let has_stop_limit = self.params.stop_after.is_some();
-        let has_anti_entropy = self.params.anti_entropy_interval.is_some();
-
-        let is_rumor_alive = has_stop_limit && self.round.infective > 0;
-        let will_reach_everyone = !has_stop_limit || has_anti_entropy;
-        is_rumor_alive || (self.round.susceptible > 0 && will_reach_everyone)
+        let is_rumor_alive = self.params.stop_after.is_some() && self.round.infective > 0;
+        is_rumor_alive || (self.round.susceptible > 0 && self.params.reaches_everyone())
     }
 
     /// Runs the next round: rumor calls, then anti-entropy if it is due.

@@ -4,12 +4,13 @@ use std::sync::Arc;
 
 use super::Metric;
 use super::declaration::LAB;
+use super::invariants;
+use super::outcome::Outcome;
 use super::params::Params;
 use super::protocol::{Epidemic, Round};
 use hb_sim::prose::format_thousands;
 use hb_sim::{
-    Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Violation, World,
-    violated,
+    Config, EventClass, Explanation, History, Importance, Lab, Micros, Property, Queue, World,
 };
 use hb_theory::stats::percent;
 
@@ -24,6 +25,27 @@ pub struct Gossip {
     queue: Queue<()>,
 }
 
+/// What the rounds so far have cost.
+#[derive(Clone, Copy, Debug)]
+pub struct Traffic {
+    /// The mean number of deliveries per node, in tenths.
+    pub tenths_per_node: u32,
+    /// The number of calls lost.
+    pub lost: u32,
+}
+
+impl Traffic {
+    /// Formats the deliveries per node, such as `3.3`.
+    pub fn per_node(self) -> String {
+        format!("{}.{}", self.tenths_per_node / 10, self.tenths_per_node % 10)
+    }
+
+    /// Names what is counted. Lost messages aren't, so loss would seem to make gossip cheaper.
+    pub const fn unit(self) -> &'static str {
+        if self.lost == 0 { "messages" } else { "deliveries" }
+    }
+}
+
 impl Gossip {
     /// Returns the whole run, including future rounds.
     pub fn epidemic(&self) -> &Epidemic {
@@ -33,6 +55,18 @@ impl Gossip {
     /// Returns the most recent round.
     pub const fn round(&self) -> Round {
         self.round
+    }
+
+    /// Adds up the rounds that have been played.
+    pub fn traffic(&self) -> Traffic {
+        let nodes = self.epidemic.params.nodes;
+        let past =
+            self.epidemic.rounds.iter().take_while(|round| round.number <= self.round.number);
+        let deliveries: u32 = past.clone().map(|round| round.deliveries).sum();
+        Traffic {
+            tenths_per_node: (deliveries * 10 + nodes / 2) / nodes,
+            lost: past.map(|round| round.lost).sum(),
+        }
     }
 
     /// Returns `true` if the last round has been played.
@@ -103,7 +137,7 @@ impl World for Gossip {
 
     fn importance(&self, round: &Round) -> Importance {
         let informed_last_node = round.susceptible == 0 && round.newly_informed > 0;
-        let rumor_died_early = round.susceptible > 0 && round.infective == 0 && round.stopped > 0;
+        let rumor_died_early = round.is_stalled() && round.stopped > 0;
 
         if round.calls == 0 {
             Importance::Routine
@@ -116,42 +150,12 @@ impl World for Gossip {
         }
     }
 
-    fn outcome(&self) -> Option<String> {
-        let epidemic = self.epidemic();
-        let round = self.round;
-        let total = format_thousands(epidemic.params.nodes.into());
-        if round.number == 0 {
-            return Some(format!("One of {total} nodes has the update."));
-        }
-
-        let cost = format_cost(epidemic);
-        let elapsed = format_rounds(round.number);
-        let needed = format_rounds(epidemic.last_informed_round());
-
-        Some(match (round.susceptible, self.is_over()) {
-            (0, true) => format!("All nodes have it after {needed}, at {cost}."),
-            (0, false) => format!("All nodes have it after {needed}, but gossip continues."),
-            (uninformed, true) => format!(
-                "The rumor died after {cost}: {} will never get it.",
-                format_thousands(uninformed.into())
-            ),
-            (uninformed, false) => format!(
-                "After {elapsed}, the update has reached {} of {total}; {} uninformed.",
-                format_thousands((epidemic.params.nodes - uninformed).into()),
-                pluralize(uninformed, "is", "are")
-            ),
-        })
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain())
     }
 
     fn properties() -> &'static [Property<Self>] {
-        INVARIANTS
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        match all_nodes_informed(&history.world_at(at)) {
-            Ok(()) => &[],
-            Err(_) => &["everybody-hears"],
-        }
+        invariants::ALL
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
@@ -162,24 +166,8 @@ impl World for Gossip {
             Metric::MissedPercent => {
                 percent(epidemic.last_round().susceptible.into(), epidemic.params.nodes.into())?
             }
-            Metric::Messages => (deliveries_per_node_tenths(epidemic) * 10) as f64,
+            Metric::Messages => f64::from(history.last().traffic().tenths_per_node * 10),
         })
-    }
-}
-
-/// The lab's only invariant, which a rumor that dies out violates.
-const INVARIANTS: &[Property<Gossip>] =
-    &[Property::new("everybody-hears", "Every node gets the update")
-        .description("Gossip doesn’t stop until every node has the update.")
-        .check(all_nodes_informed)];
-
-fn all_nodes_informed(world: &Gossip) -> Result<(), Violation> {
-    match world.round.susceptible {
-        uninformed @ 1.. if world.is_over() => violated(format!(
-            "gossip has stopped, and {} not received the update",
-            pluralize(uninformed, "node has", "nodes have")
-        )),
-        _ => Ok(()),
     }
 }
 
@@ -189,26 +177,7 @@ pub fn format_rounds(count: u32) -> String {
 }
 
 /// Formats `count` followed by the singular or plural form.
-fn pluralize(count: u32, singular: &str, plural: &str) -> String {
+pub fn pluralize(count: u32, singular: &str, plural: &str) -> String {
     let form = if count == 1 { singular } else { plural };
     format!("{} {form}", format_thousands(count.into()))
-}
-
-/// Formats the traffic of a whole run, such as `3.3 messages per node`.
-fn format_cost(epidemic: &Epidemic) -> String {
-    // Lost messages aren't counted. Make that clear, or a lossy network would seem to make gossip
-    // cheaper.
-    let unit = if epidemic.params.loss == 0 { "messages" } else { "deliveries" };
-    let tenths = deliveries_per_node_tenths(epidemic);
-    format!("{}.{} {unit} per node", tenths / 10, tenths % 10)
-}
-
-/// Returns the mean number of deliveries per node, in tenths.
-fn deliveries_per_node_tenths(epidemic: &Epidemic) -> u32 {
-    per_node(epidemic, epidemic.total_deliveries() * 10)
-}
-
-/// Divides `count` by the number of nodes, rounding to the nearest integer.
-fn per_node(epidemic: &Epidemic, count: u32) -> u32 {
-    (count + epidemic.params.nodes / 2) / epidemic.params.nodes
 }

@@ -78,6 +78,11 @@ pub(super) fn add(scene: &mut Scene, moment: &Moment<'_>, canvas: Canvas) {
     let plot =
         canvas.pick(Rect::new(70.0, 184.0, 258.0, 48.0), Rect::new(98.0, 286.0, 522.0, 72.0));
     add_trend(scene, moment, plot);
+
+    if let Some(text) = moment.losses() {
+        let anchor = Point::new(plot.right, plot.bottom - 10.0);
+        scene.add("losses", Label::new(text, anchor, Tone::Red).align(Align::End));
+    }
 }
 
 /// Draws a square for each node, and highlights the missed ones if they are hard to see.

@@ -27,12 +27,17 @@ impl Miss {
         let repair =
             epidemic.transfers.iter().find(|transfer| transfer.is_news && transfer.to == node);
         if let Some(repair) = repair {
-            return Some(Self { node, sender: repair.from, peers: Vec::new() });
+            // A sync that only got there before the rumor didn't repair a miss.
+            let was_missed = epidemic.round(repair.round.saturating_sub(1)).is_stalled();
+            return was_missed.then_some(Self { node, sender: repair.from, peers: Vec::new() });
         }
 
         let sender = rumors().next_back()?.from;
         let calls = rumors().rev().filter(|rumor| rumor.from == sender);
-        let wasted = calls.take_while(|call| !call.is_news).take(MAX_WASTED);
+        let is_wasted = |call: &&Transfer| {
+            epidemic.nodes[call.to].informed_round.is_some_and(|round| round < call.round)
+        };
+        let wasted = calls.take_while(is_wasted).take(MAX_WASTED);
         let mut peers: Vec<usize> = wasted.map(|call| call.to).collect();
         peers.dedup();
         Some(Self { node, sender, peers })

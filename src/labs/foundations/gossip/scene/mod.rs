@@ -10,9 +10,10 @@ mod tests;
 
 use hb_diagram::scene::{Callout, Canvas, Point, Scene, Stat, Tone};
 use hb_sim::prose::format_thousands;
-use hb_sim::{History, Micros};
+use hb_sim::{History, Micros, capitalize};
 
 use self::moment::Moment;
+use super::outcome::Outcome;
 use super::protocol::MAX_RECORDED_NODES;
 use super::{Gossip, NodeState};
 
@@ -24,10 +25,13 @@ const SYNC: Tone = Tone::Purple;
 /// Draws the cluster as of `at`.
 pub fn draw(history: &History<Gossip>, at: Micros, canvas: Canvas) -> Scene {
     let moment = Moment::new(history, at);
-    let mut scene = Scene::new(canvas, moment.description());
+    let explanation = Outcome::at(history, at).explain();
+    let mut scene = Scene::new(canvas, moment.description(&explanation));
 
     let center = Point::new(canvas.bounds().center().x, canvas.pick(268.0, 396.0));
-    scene.add("callout", Callout::new(&moment.callout(), center, canvas.bounds().width()));
+    if let Some(text) = &explanation.callout {
+        scene.add("callout", Callout::new(text, center, canvas.bounds().width()));
+    }
 
     if moment.epidemic.params.nodes <= MAX_RECORDED_NODES {
         ring::add(&mut scene, &moment, canvas);
@@ -49,17 +53,11 @@ pub fn stats(history: &History<Gossip>, at: Micros) -> Vec<Stat> {
         _ => Tone::Ink,
     };
 
-    let past =
-        moment.epidemic.rounds.iter().take_while(|round| round.number <= moment.round.number);
-    let deliveries: u32 = past.map(|round| round.deliveries).sum();
-    // Lost messages aren't counted, as in the run's outcome.
-    let unit = if moment.epidemic.params.loss == 0 { "Messages" } else { "Deliveries" };
-    let cost = format!("{:.1}", f64::from(deliveries) / f64::from(nodes));
-
+    let unit = capitalize(moment.traffic.unit());
     vec![
         Stat::new("Round", moment.round.number.to_string(), Tone::Ink),
         Stat::new("Nodes with v2", reach, reach_tone),
-        Stat::new(format!("{unit} per node"), cost, Tone::Ink),
+        Stat::new(format!("{unit} per node"), moment.traffic.per_node(), Tone::Ink),
     ]
 }
 

@@ -1,11 +1,10 @@
 //! What is true at one moment of a run, and what the scene says about it.
 
-use hb_sim::prose::format_thousands;
-use hb_sim::{History, Micros};
+use hb_sim::{Explanation, History, Micros};
 
 use crate::gossip::protocol::{Node, Transfer};
-use crate::gossip::world::{ROUND_DURATION, format_rounds};
-use crate::gossip::{Epidemic, Gossip, GossipMode, NodeState, Round};
+use crate::gossip::world::{ROUND_DURATION, Traffic, pluralize};
+use crate::gossip::{Epidemic, Gossip, NodeState, Round};
 
 /// How long a round's calls stay on screen before those of the next one set out.
 const LINGER: Micros = Micros::from_millis(450);
@@ -18,6 +17,8 @@ pub(super) struct Moment<'a> {
     pub round: Round,
     /// Whether that was the last one.
     pub is_over: bool,
+    /// What the rounds so far have cost.
+    pub traffic: Traffic,
     /// How far the next round's calls have come, once they have set out.
     pub progress: Option<f64>,
 }
@@ -35,6 +36,7 @@ impl<'a> Moment<'a> {
             epidemic: history.last().epidemic(),
             round: world.round(),
             is_over: world.is_over(),
+            traffic: world.traffic(),
             progress: is_calling.then(|| now.progress(departure, round_start.plus(ROUND_DURATION))),
         }
     }
@@ -54,60 +56,21 @@ impl<'a> Moment<'a> {
         self.epidemic.transfers.iter().filter(move |transfer| transfer.round == round)
     }
 
-    /// Returns the sentence that explains the moment.
-    pub fn callout(&self) -> String {
-        let Round { number, susceptible, infective, newly_informed, .. } = self.round;
-        let missing = match susceptible {
-            1 => "1 node".to_owned(),
-            count => format!("{} nodes", format_thousands(count.into())),
-        };
-
-        if number == 0 {
-            "One node has the new version, v2.".to_owned()
-        } else if susceptible == 0 {
-            self.success()
-        } else if self.is_over {
-            "Gossip died out: senders quit after wasted calls.".to_owned()
-        } else if self.round.ran_anti_entropy {
-            format!("This sync still leaves {missing} on v1.")
-        } else if infective == 0 {
-            format!("Until the next sync, v1 remains on {missing}.")
-        } else if self.round.stopped > 0 {
-            "Nodes stop after calling peers that have v2.".to_owned()
-        } else if self.round.deliveries > 2 * newly_informed {
-            "Most calls now reach a node that has v2.".to_owned()
-        } else if self.epidemic.params.mode == GossipMode::Pull {
-            "Every node asks random peers for news.".to_owned()
-        } else {
-            "Nodes with v2 pass it to random peers.".to_owned()
-        }
-    }
-
-    /// Says how every node got the update, without making luck look like a guarantee.
-    fn success(&self) -> String {
-        let params = self.epidemic.params;
-        let last = self.epidemic.round(self.epidemic.last_informed_round());
-        let rumor_had_died = self.epidemic.round(last.number.saturating_sub(1)).infective == 0;
-
-        if rumor_had_died {
-            "✓ A periodic sync repairs what gossip missed.".to_owned()
-        } else if params.stop_after.is_some() && params.anti_entropy_interval.is_none() {
-            "✓ All have v2 this time, but it isn’t guaranteed.".to_owned()
-        } else {
-            format!("✓ Random calls reach everyone in {}.", format_rounds(last.number))
-        }
+    /// Counts the lost calls, if there have been any.
+    pub fn losses(&self) -> Option<String> {
+        (self.traffic.lost > 0).then(|| pluralize(self.traffic.lost, "call lost", "calls lost"))
     }
 
     /// Returns the scene's text equivalent.
-    pub fn description(&self) -> String {
+    pub fn description(&self, explanation: &Explanation) -> String {
+        let senders = pluralize(self.round.infective, "node is", "nodes are");
+        let losses =
+            self.losses().map(|losses| format!(", with {losses} so far")).unwrap_or_default();
+        let callout = explanation.callout.as_deref().unwrap_or_default();
         format!(
-            "After {}, the new version has reached {} of {} nodes, and is still being spread by \
-             {}. {}",
-            format_rounds(self.round.number),
-            format_thousands(self.informed().into()),
-            format_thousands(self.epidemic.params.nodes.into()),
-            format_thousands(self.round.infective.into()),
-            self.callout().trim_start_matches(['✓', '✗', ' '])
+            "{} {senders} spreading it{losses}. {}",
+            explanation.headline,
+            callout.trim_start_matches(['✓', ' '])
         )
     }
 }

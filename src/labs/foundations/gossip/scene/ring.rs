@@ -2,7 +2,7 @@
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Align, Canvas, Icon, Label, Link, Message, Pill, Point, Rect, Route, Scene, Tone,
+    Actor, Align, Canvas, Icon, Label, Link, Mark, Message, Pill, Point, Rect, Route, Scene, Tone,
 };
 
 use super::miss::Miss;
@@ -121,9 +121,14 @@ pub(super) fn add(scene: &mut Scene, moment: &Moment<'_>, canvas: Canvas) {
     let ring = &Ring::new(canvas, moment.epidemic);
     let miss = ring.miss.as_ref().filter(|_| moment.is_over);
     add_nodes(scene, moment, ring, miss);
+    if let Some(text) = moment.losses() {
+        let corner = Point::new(4.0, 11.0);
+        scene.add("losses", Label::new(text, corner, Tone::Red).align(Align::Start));
+    }
 
     if let Some(miss) = miss {
-        return add_miss(scene, moment, ring, miss);
+        add_miss(scene, moment, ring, miss);
+        return add_earlier_spread(scene, moment, ring);
     }
     add_labels(scene, moment, ring);
 
@@ -196,6 +201,23 @@ fn add_miss(scene: &mut Scene, moment: &Moment<'_>, ring: &Ring, miss: &Miss) {
     let beside = ring.node(node).left_center().offset(-LABEL_GAP, 0.0);
     let pill = Pill::new(text, beside, Tone::Red).filled().align(Align::End);
     scene.add_first_that_fits(format!("node/{node}/missed"), [pill]);
+}
+
+/// Draws how the rumor reached the other nodes, behind the explanation of a miss.
+fn add_earlier_spread(scene: &mut Scene, moment: &Moment<'_>, ring: &Ring) {
+    let origin = ["v2 started here", "start"].map(|text| ring.label(0, text, Tone::Ink));
+    scene.add_first_that_fits("origin", origin);
+
+    for transfer in first_deliveries(moment).filter(|each| each.kind == TransferKind::Rumor) {
+        let key = format!("path/{}", transfer.to);
+        let route = ring.route(transfer.from, transfer.to);
+        let Route([.., bend, tip]) = route;
+        let arrow = Mark::path(route.path_data(), Tone::Gray).with_arrowhead(bend, tip);
+        scene.add(&key, arrow.faint());
+
+        let label = ring.label(transfer.to, &format!("round {}", transfer.round), Tone::Gray);
+        scene.add_first_that_fits(format!("{key}/label"), [label]);
+    }
 }
 
 /// Names the origin, and each node that was missed, was repaired, or has stopped before others.

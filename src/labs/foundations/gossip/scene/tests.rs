@@ -55,3 +55,15 @@ fn a_lucky_rumor_is_not_shown_as_a_guarantee() {
 fn a_large_cluster_is_counted() {
     assert_eq!(text("scenario=rumor", "count/2").unwrap(), "36 missed");
 }
+
+#[test]
+fn a_miss_is_a_violation_and_shows_how_the_rumor_spread() {
+    assert_eq!(violations("scenario=small"), ["everybody-hears"]);
+    assert!(text("scenario=small", "path/2").is_some());
+}
+
+#[test]
+fn a_sync_that_revives_the_rumor_gets_the_credit() {
+    let callout = text("scenario=anti-entropy;nodes=100", "callout").unwrap();
+    assert!(callout.contains("sync repairs"), "{callout}");
+}

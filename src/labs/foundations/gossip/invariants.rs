@@ -1,0 +1,28 @@
+//! What gossip is meant to achieve.
+
+use hb_sim::{Property, Violation, violated};
+
+use super::world::{Gossip, pluralize};
+
+pub(super) const EVERYBODY_HEARS: &str = "everybody-hears";
+
+/// The lab's only invariant, which a rumor that dies out violates.
+pub(super) const ALL: &[Property<Gossip>] =
+    &[Property::new(EVERYBODY_HEARS, "Every node gets the update")
+        .description("Gossip doesn’t stop until every node has the update.")
+        .tested_when(is_settled, "The update is still spreading.")
+        .check(all_nodes_informed)];
+
+fn all_nodes_informed(world: &Gossip) -> Result<(), Violation> {
+    match world.round().susceptible {
+        uninformed @ 1.. if world.is_over() => violated(format!(
+            "gossip has stopped, and {} not received the update",
+            pluralize(uninformed, "node has", "nodes have")
+        )),
+        _ => Ok(()),
+    }
+}
+
+fn is_settled(world: &Gossip) -> bool {
+    world.is_over() || world.round().susceptible == 0
+}
