@@ -11,11 +11,13 @@
 
 mod declaration;
 mod membership;
+mod moment;
 mod narration;
 mod observer;
 mod params;
 pub mod protocol;
 mod scene;
+mod story;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

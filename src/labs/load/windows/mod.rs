@@ -6,6 +6,7 @@
 
 mod dashboard;
 mod declaration;
+mod moment;
 mod narration;
 mod operator;
 mod params;

@@ -4,8 +4,8 @@ use hb_diagram::scene::{Canvas, Label, Link, Route, Scene, Tone};
 use hb_sim::protocol::{NodeId, Status};
 
 use super::layout::Layout;
-use super::moment::Moment;
-use super::story::Hop;
+use crate::swim::moment::Moment;
+use crate::swim::story::Hop;
 use super::{ACK, GOSSIP, PING};
 use crate::swim::membership::Health;
 

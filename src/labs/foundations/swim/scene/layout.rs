@@ -3,7 +3,7 @@
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 use hb_sim::protocol::NodeId;
 
-use super::moment::Moment;
+use crate::swim::moment::Moment;
 
 /// The space between a member and an arrow.
 const ARROW_GAP: f64 = 4.0;

@@ -2,8 +2,6 @@
 
 mod arrows;
 mod layout;
-mod moment;
-mod story;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -16,7 +14,7 @@ use hb_sim::{History, Micros};
 
 use self::arrows::Arrows;
 use self::layout::Layout;
-use self::moment::Moment;
+use super::moment::Moment;
 use super::Swim;
 use super::membership::Health;
 

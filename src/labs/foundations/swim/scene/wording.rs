@@ -4,7 +4,7 @@ use hb_diagram::scene::Tone;
 use hb_sim::Micros;
 use hb_sim::protocol::{NodeId, Status};
 
-use super::moment::Moment;
+use crate::swim::moment::Moment;
 use super::{PING, SUSPICION};
 use crate::swim::membership::Health;
 use crate::swim::observer::seconds;

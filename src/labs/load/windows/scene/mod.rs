@@ -4,7 +4,6 @@
 
 mod dashboard;
 mod layout;
-mod moment;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -16,7 +15,7 @@ use hb_diagram::scene::{
 use hb_sim::{History, Micros};
 
 use self::layout::{Layout, TAPER};
-use self::moment::{Focus, Moment, Phase};
+use super::moment::{Focus, Moment, Phase};
 use super::params::WindowKind;
 use super::scores::{format_hm, format_hms};
 use super::{Disposition, Span, Windows};

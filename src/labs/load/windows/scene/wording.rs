@@ -1,6 +1,6 @@
 //! The scene's text.
 
-use super::moment::{Focus, Moment, Phase};
+use crate::windows::moment::{Focus, Moment, Phase};
 use crate::windows::Disposition;
 use crate::windows::dashboard::Row;
 use crate::windows::params::AccumulationMode;
