@@ -1,12 +1,15 @@
 //! Declaration of the `swim` lab: scenarios, metrics, and reference results.
 
 use super::{Swim, params};
-use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
+use hb_sim::protocol::faults;
+use hb_sim::{ActionKind, Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The declaration of the SWIM lab.
 pub static LAB: Lab = Lab {
     question: "A ping gets no ack. Is the member dead, slow, or behind a bad link?",
     parameters: params::PARAMETERS,
+    version: 2,
+    actions: ACTIONS,
     slowdown: 3,
     key_parameters: &[params::INDIRECT_PROBES.id(), params::SUSPICION.id()],
     scenarios: SCENARIOS,
@@ -22,30 +25,33 @@ pub static LAB: Lab = Lab {
     )
 };
 
+/// Members read no clocks, and a member that restarts is always a new generation with a fresh list.
+const ACTIONS: &[ActionKind] = &faults::except::<18>(&[], &[faults::SKEW, faults::CRASH_KEEP]);
+
 /// The scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("crash", "Member crashes").run("do=1s:crash:n4;at=1495ms").prompt(
-        "n4 is down. Play the run: a ping times out, the indirect probes fail, and the \
-         suspicion spreads on ordinary pings and acks. Then select n4 and restart it.",
+        "Member D is down. Play the run: a ping times out, the indirect probes fail, and the \
+         suspicion spreads on ordinary pings and acks. Then select D and restart it.",
     ),
     Scenario::new("bad-link", "One bad link")
         .run("indirect-probes=0;suspicion=0s;do=1ms:cut:n1-n4")
         .prompt(
-            "Messages from n1 to n4 are lost, and both safeguards are off. Each one’s probe of \
-             the other failed, so both were evicted. How many indirect probes does it take to \
+            "Messages from A to D are lost, and both safeguards are off. Each one’s probe of \
+             the other failed, so D was evicted. How many indirect probes does it take to \
              prevent that?",
         ),
     Scenario::new("pause", "Suspicion and refutation")
         .run("do=1s:pause:n4,4s:resume:n4;at=3900ms")
         .prompt(
-            "n4 is in a 3 s GC pause, so indirect probes can’t help. Play the run and watch it \
-             refute the suspicion with incarnation 1. Then shorten the suspicion timeout.",
+            "Member D is in a 3 s GC pause, so indirect probes can’t help. Play the run and watch \
+             it refute the suspicion with incarnation 1. Then shorten the suspicion timeout.",
         ),
     Scenario::new("lossy", "Lossy network")
         .run("indirect-probes=0;suspicion=1s;loss=10%;do=1s:crash:n4")
         .prompt(
-            "Only n4 crashed, but one message in ten is lost. Try each safeguard on its own. \
-             Which one delays n4’s removal?",
+            "Only D crashed, but one message in ten is lost. Try each safeguard on its own. \
+             Which one delays D’s removal?",
         ),
 ];
 

@@ -57,7 +57,7 @@ struct Slot {
     retransmits: u32,
 }
 
-/// One member's entry for each member of the group, starting with n1.
+/// One member's entry for each member of the group, starting with A.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MemberList {
     slots: Vec<Slot>,
@@ -75,7 +75,7 @@ impl MemberList {
         self.slots[usize::from(member) - 1].entry
     }
 
-    /// Iterates over the entries, starting with n1.
+    /// Iterates over the entries, starting with A.
     pub fn entries(&self) -> impl Iterator<Item = Entry> {
         self.slots.iter().map(|slot| slot.entry)
     }

@@ -10,13 +10,18 @@
 //! And a dead member's gossip is ignored, while its pings get an ack that tells it to leave.
 
 mod declaration;
+mod explanation;
+mod invariants;
 mod membership;
 mod moment;
 mod narration;
 mod observer;
+mod outcome;
 mod params;
 pub mod protocol;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 mod story;
 #[cfg(test)]
 mod tests;

@@ -3,10 +3,10 @@
 use hb_sim::protocol::{Cluster, NodeId, Status};
 use hb_sim::{History, Micros};
 
+use super::membership::{Entry, Health};
+use super::protocol::{MessageKind, Node};
 use super::story::{Hop, Story};
-use crate::swim::membership::{Entry, Health};
-use crate::swim::protocol::{MessageKind, Node};
-use crate::swim::{Swim, observer};
+use super::{Swim, observer};
 
 /// A run, as of one time.
 pub(super) struct Moment {
@@ -48,32 +48,12 @@ impl Moment {
         Some(judge.list.get(self.target).health)
     }
 
-    /// Iterates over the live members that are declared dead by a member that the group listens to.
-    pub fn evicted(&self) -> impl Iterator<Item = NodeId> {
-        observer::survivors(&self.world).filter_map(|node| {
-            let own = node.own_entry();
-            let mut entries = self.judges().map(|judge| judge.list.get(own.member));
-            let is_listed = entries
-                .any(|entry| entry.health == Health::Dead && entry.generation == own.generation);
-            (is_listed || node.has_left()).then_some(own.member)
-        })
-    }
-
     /// Returns whether a message of the probe is still on its way.
     pub fn is_in_flight(&self, hop: &Hop) -> bool {
         self.world.in_flight().any(|(_, envelope)| {
             let is_of_probe = Some(envelope.message.probe) == self.story.probe();
             is_of_probe && envelope.from == hop.from && envelope.to == hop.to
         })
-    }
-
-    /// Returns the helper whose relayed ack has answered the probe, if any.
-    pub fn successful_helper(&self) -> Option<NodeId> {
-        let probe = self.story.probe().filter(|_| !self.story.has_failed())?;
-        let mut answers = self.story.hops().iter().filter(|hop| hop.to == probe.origin);
-        let relayed =
-            answers.find(|hop| hop.from != probe.target && !hop.is_lost && !self.is_in_flight(hop));
-        relayed.map(|hop| hop.from)
     }
 
     /// Returns the subject's claim to be alive, if that is the newest thing anyone has heard.

@@ -1,11 +1,21 @@
-//! Event descriptions, node labels, and the run's summary.
+//! Members' names, event descriptions, and node labels.
 
-use super::Swim;
+use std::fmt;
+
 use super::membership::{Entry, Health};
-use super::observer::{self, Detection, seconds};
 use super::protocol::{MessageKind, Node, Step};
-use hb_sim::protocol::{Cluster, NodeId};
-use hb_sim::{History, Micros, join_names};
+use hb_sim::prose::{join_names, machine_letter};
+use hb_sim::protocol::NodeId;
+
+/// Displays a member as its letter.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Letter(pub NodeId);
+
+impl fmt::Display for Letter {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&machine_letter(usize::from(self.0).saturating_sub(1)))
+    }
+}
 
 impl Health {
     /// Returns the lowercase name.
@@ -38,29 +48,40 @@ pub(super) fn describe(steps: &[Step]) -> String {
 
 fn describe_step(step: &Step) -> String {
     match step {
-        Step::Pinged(target) => format!("pings n{target}"),
+        Step::Pinged(target) => format!("pings {}", Letter(*target)),
         Step::AskedForHelp(target, helpers) if helpers.is_empty() => {
-            format!("has no ack from n{target} yet")
+            format!("has no ack from {} yet", Letter(*target))
         }
         Step::AskedForHelp(target, helpers) => {
-            format!("has no ack from n{target} yet, so it asks {} to ping it", names(helpers))
+            format!(
+                "has no ack from {} yet, so it asks {} to ping it",
+                Letter(*target),
+                names(helpers)
+            )
         }
-        Step::Relayed(MessageKind::Ack, probe) => format!("relays it to n{}", probe.origin),
+        Step::Relayed(MessageKind::Ack, probe) => format!("relays it to {}", Letter(probe.origin)),
         Step::Relayed(MessageKind::Ping | MessageKind::PingReq, probe) => {
-            format!("pings n{} for n{}", probe.target, probe.origin)
+            format!("pings {} for {}", Letter(probe.target), Letter(probe.origin))
         }
-        Step::ReachedIndirectly(target) => format!("the indirect probe reached n{target}"),
+        Step::ReachedIndirectly(target) => {
+            format!("the indirect probe reached {}", Letter(*target))
+        }
         Step::ProbeFailed(Entry { member, health, .. }) => format!(
-            "ends the period with no ack from n{member}, so it lists it as {}",
+            "ends the period with no ack from {}, so it lists it as {}",
+            Letter(*member),
             health.name()
         ),
         Step::SuspicionExpired(member) => {
-            format!("declares n{member} dead, because no refutation arrived in time")
+            format!("declares {} dead, because no refutation arrived in time", Letter(*member))
         }
         Step::Learned(Entry { member, health, incarnation, .. }) => match (health, incarnation) {
-            (Health::Dead, _) => format!("learns that n{member} was declared dead"),
-            (Health::Alive, 0) => format!("learns that n{member} has rejoined"),
-            _ => format!("learns that n{member} is {} (incarnation {incarnation})", health.name()),
+            (Health::Dead, _) => format!("learns that {} was declared dead", Letter(*member)),
+            (Health::Alive, 0) => format!("learns that {} has rejoined", Letter(*member)),
+            _ => format!(
+                "learns that {} is {} (incarnation {incarnation})",
+                Letter(*member),
+                health.name()
+            ),
         },
         Step::Refuted(incarnation) => {
             format!("learns that it’s suspected, and refutes that with incarnation {incarnation}")
@@ -78,111 +99,16 @@ pub(super) fn state_label(node: &Node) -> String {
     let unhealthy: Vec<_> =
         node.list.entries().filter(|entry| entry.health != Health::Alive).collect();
     match unhealthy[..] {
-        [Entry { member, health, .. }] => format!("n{member} {}", health.name()),
+        [Entry { member, health, .. }] => format!("{} {}", Letter(member), health.name()),
         _ => unhealthy
             .iter()
-            .map(|entry| format!("n{}{}", entry.member, entry.health.symbol()))
+            .map(|entry| format!("{}{}", Letter(entry.member), entry.health.symbol()))
             .collect::<Vec<_>>()
             .join(" "),
     }
 }
 
-/// Summarizes the run as of `at`, by describing the most serious thing that is wrong.
-pub(super) fn outcome(history: &History<Cluster<Swim>>, at: Micros) -> String {
-    let cluster = history.world_at(at);
-
-    if let Some((first, second)) = observer::split(&cluster) {
-        return format!(
-            "The group has split: n{first} and n{second} list each other as dead. SWIM never \
-             pings the dead, so healing the network can’t merge it. Real systems retry dead \
-             members."
-        );
-    }
-
-    if let Some(sentence) = describe_false_deaths(&cluster) {
-        return sentence;
-    }
-
-    if let Some(detection) = Detection::at(history, at) {
-        return describe_detection(&cluster, detection);
-    }
-
-    let unhealthy = cluster
-        .states()
-        .flat_map(|node| node.list.entries())
-        .find(|entry| entry.health != Health::Alive);
-    if let Some(Entry { member, health, .. }) = unhealthy {
-        return format!(
-            "n{member} is alive, but it’s listed as {} by {} of the other {} members.",
-            health.name(),
-            observer::count(&cluster, member, health),
-            cluster.members().len() - 1
-        );
-    }
-
-    format!("Every member is listed as alive. {}.", describe_recoveries(history, at))
-}
-
-/// Names the live members that were declared dead, if there are any.
-fn describe_false_deaths(cluster: &Cluster<Swim>) -> Option<String> {
-    let falsely_dead: Vec<_> = observer::falsely_dead(cluster).collect();
-    match falsely_dead[..] {
-        [] => None,
-        [member] => {
-            Some(format!("n{member} didn’t crash, but it was declared dead after a failed probe."))
-        }
-        _ => Some(format!(
-            "{} didn’t crash, but they were declared dead after failed probes.",
-            names(&falsely_dead)
-        )),
-    }
-}
-
-/// Says which safeguard has kept every member listed as alive, if one was needed.
-fn describe_recoveries(history: &History<Cluster<Swim>>, at: Micros) -> String {
-    let tally = |matches: fn(&Step) -> bool| {
-        observer::steps(history, at).filter(|(_, step)| matches(step)).count()
-    };
-    let refutations = tally(|step| matches!(step, Step::Refuted(_)));
-    let indirect_acks = tally(|step| matches!(step, Step::ReachedIndirectly(_)));
-
-    match (refutations, indirect_acks) {
-        (0, 0) => "Each one pings one peer per second".to_owned(),
-        (0, 1) => "One direct ping failed, but an indirect probe got through".to_owned(),
-        (0, count) => format!("{count} direct pings failed, but indirect probes got through"),
-        (1, _) => "One suspicion was refuted in time".to_owned(),
-        (count, _) => format!("{count} suspicions were refuted in time"),
-    }
-}
-
-/// Says how far the group has come in detecting a crash and removing the member.
-fn describe_detection(cluster: &Cluster<Swim>, detection: Detection) -> String {
-    let member = detection.member;
-    if let Some(detected) = detection.detected_after
-        && let Some(removed) = detection.removed_after
-    {
-        return format!(
-            "n{member}’s crash was detected after {:.1} s, and every member had declared it dead \
-             after {:.1} s.",
-            seconds(detected),
-            seconds(removed)
-        );
-    }
-
-    let suspect = observer::count(cluster, member, Health::Suspect);
-    let dead = observer::count(cluster, member, Health::Dead);
-    if suspect == 0 && dead == 0 {
-        return format!("n{member} has crashed, but no member suspects it yet.");
-    }
-
-    format!(
-        "n{member} has crashed. It’s suspected by {suspect} and declared dead by {dead} of {} \
-         members.",
-        observer::survivors(cluster).count()
-    )
-}
-
-/// Lists members by name, such as `n2 and n5`.
-fn names(members: &[NodeId]) -> String {
-    join_names(&members.iter().map(|member| format!("n{member}")).collect::<Vec<_>>())
+/// Lists members by name, such as `B and E`.
+pub(super) fn names(members: &[NodeId]) -> String {
+    join_names(&members.iter().map(|member| Letter(*member).to_string()).collect::<Vec<_>>())
 }

@@ -4,26 +4,7 @@ use super::membership::{Entry, Health};
 use super::protocol::{Node, Step};
 use super::{Metric, Swim};
 use hb_sim::protocol::{Cluster, EventKind, NodeId, Status};
-use hb_sim::{History, Micros, Property, Violation, violated};
-
-/// The ID of the invariant that no live member is declared dead.
-pub(super) const ACCURACY: &str = "accuracy";
-
-/// The invariants that are checked after every event.
-pub(super) const INVARIANTS: &[Property<Cluster<Swim>>] =
-    &[Property::new(ACCURACY, "No live member is declared dead")
-        .description(
-            "Only members that have crashed are declared dead. SWIM makes mistakes rare, but \
-             can’t rule them out.",
-        )
-        .check(no_false_deaths)];
-
-fn no_false_deaths(cluster: &Cluster<Swim>) -> Result<(), Violation> {
-    match falsely_dead(cluster).next() {
-        Some(member) => violated(format!("n{member} is declared dead, but it hasn’t crashed")),
-        None => Ok(()),
-    }
-}
+use hb_sim::{History, Micros};
 
 /// Iterates over the members that haven't crashed, including paused ones.
 pub fn survivors(cluster: &Cluster<Swim>) -> impl Iterator<Item = &Node> {

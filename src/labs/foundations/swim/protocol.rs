@@ -3,10 +3,12 @@
 use serde::Serialize;
 
 use super::membership::{Entry, Health, MemberList};
+use super::narration::Letter;
+use super::outcome::Outcome;
 use super::params::{self, ProbeOrder};
-use super::{LAB, Metric, narration, observer};
+use super::{LAB, Metric, invariants, narration, observer};
 use hb_sim::protocol::{Cluster, Context, Event, EventKind, Label, NodeId, Protocol};
-use hb_sim::{Config, History, Lab, Micros, Property, Random};
+use hb_sim::{Config, Explanation, History, Lab, Micros, Property, Random};
 
 /// The protocol period, T′. Each member starts one probe per period.
 pub const PERIOD: Micros = Micros::from_secs(1);
@@ -51,6 +53,16 @@ impl Node {
     /// Returns whether the member has learned that it was declared dead, and has stopped.
     pub fn has_left(&self) -> bool {
         self.is_dead(self.id)
+    }
+
+    /// Returns whether the member has had a whole period in which to judge a peer.
+    pub const fn has_finished_period(&self) -> bool {
+        self.period > 1
+    }
+
+    /// Returns whether the member is still waiting for an ack of this probe.
+    pub fn is_waiting_for(&self, probe: Probe) -> bool {
+        self.pending == Some(probe)
     }
 
     fn is_dead(&self, member: NodeId) -> bool {
@@ -354,6 +366,10 @@ impl Protocol for Swim {
         }
     }
 
+    fn name(&self, node: NodeId) -> String {
+        format!("Member {}", Letter(node))
+    }
+
     fn label(&self, message: &Message) -> Label {
         match message.kind {
             MessageKind::Ping => Label::request("ping"),
@@ -365,7 +381,7 @@ impl Protocol for Swim {
     fn short_label(&self, message: &Message) -> Option<String> {
         let Entry { member, health, .. } = message.updates.first()?;
         (message.kind != MessageKind::PingReq)
-            .then(|| format!("{} n{member}{}", self.label(message).text, health.symbol()))
+            .then(|| format!("{} {}{}", self.label(message).text, Letter(*member), health.symbol()))
     }
 
     fn describe(&self, steps: &Vec<Step>) -> String {
@@ -397,10 +413,6 @@ impl Protocol for Swim {
         steps.iter().any(|step| matches!(step, Step::ProbeFailed(_) | Step::Left))
     }
 
-    fn uses_only_timers(&self) -> bool {
-        true
-    }
-
     fn min_duration(&self) -> Micros {
         MIN_DURATION
     }
@@ -410,21 +422,11 @@ impl Protocol for Swim {
     }
 
     fn properties() -> &'static [Property<Cluster<Self>>] {
-        observer::INVARIANTS
+        invariants::INVARIANTS
     }
 
-    fn outcome_at(history: &History<Cluster<Self>>, at: Micros) -> Option<String> {
-        Some(narration::outcome(history, at))
-    }
-
-    fn explained_violations(
-        history: &History<Cluster<Self>>,
-        at: Micros,
-    ) -> &'static [&'static str] {
-        match observer::falsely_dead(&history.world_at(at)).next() {
-            Some(_) => &[observer::ACCURACY],
-            None => &[],
-        }
+    fn explain(history: &History<Cluster<Self>>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain())
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {

@@ -1,14 +1,14 @@
 //! Picks what the scene follows out of a run's many probes: one member, the probe that raised a
 //! doubt about it, and the gossip that came next.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use hb_sim::protocol::{Cluster, Event, EventKind, NodeId};
+use hb_sim::protocol::{Cluster, DropReason, Event, EventKind, NodeId};
 use hb_sim::{History, Micros};
 
-use crate::swim::Swim;
-use crate::swim::membership::{Entry, Health};
-use crate::swim::protocol::{MessageKind, Probe, Step, Timer};
+use super::Swim;
+use super::membership::{Entry, Health};
+use super::protocol::{MessageKind, Probe, Step, Timer};
 
 /// The member whose probes the scene follows while nothing is wrong.
 const DEFAULT_PROBER: NodeId = 1;
@@ -19,7 +19,8 @@ pub(super) struct Hop {
     pub from: NodeId,
     pub to: NodeId,
     pub kind: MessageKind,
-    pub is_lost: bool,
+    /// Why it was lost, if it was.
+    pub loss: Option<DropReason>,
 }
 
 /// How a member last changed its mind about another, between alive and not.
@@ -38,8 +39,10 @@ pub(super) struct Story {
     pub subject: Option<NodeId>,
     /// The time of the fault that chose the subject. Only another fault can then replace it.
     fault_time: Option<Micros>,
-    /// When each member first declared the subject dead, since that fault.
-    verdicts: BTreeMap<NodeId, Micros>,
+    /// The members that have left the group, and so no longer ping or answer.
+    departed: BTreeSet<NodeId>,
+    /// The helper whose relayed ack answered each probe in time.
+    rescuers: BTreeMap<Probe, NodeId>,
     /// The member whose link to the subject that fault cut.
     cut_off: Option<NodeId>,
     /// The probe of the subject that got no direct ack.
@@ -59,7 +62,7 @@ impl Story {
     /// Reads the events up to `at`.
     pub fn read(history: &History<Cluster<Swim>>, at: Micros) -> Self {
         let mut story = Self::default();
-        for entry in history.entries().iter().take_while(|entry| entry.at <= at) {
+        for entry in history.entries_until(at) {
             story.read_event(entry.at, &entry.event);
             for step in entry.event.note.iter().flatten() {
                 story.read_step(entry.at, &entry.event, step);
@@ -98,11 +101,9 @@ impl Story {
         self.probe().and_then(|probe| self.hops.get(&probe)).map_or(&[], Vec::as_slice)
     }
 
-    /// Returns the time from the fault to the latest verdict that the subject is dead, or `None`
-    /// if there has been no fault, or no verdict since.
-    pub fn settled_after(&self) -> Option<Micros> {
-        let latest = self.verdicts.values().max()?;
-        Some(latest.minus(self.fault_time?))
+    /// Returns the helper whose relayed ack answered the probe to draw, if any.
+    pub fn successful_helper(&self) -> Option<NodeId> {
+        self.rescuers.get(&self.doubt?).copied()
     }
 
     /// Returns how `member` last changed its mind about the subject.
@@ -113,7 +114,12 @@ impl Story {
     /// Records a fault, the start of a period, or the delivery or loss of a message.
     fn read_event(&mut self, at: Micros, event: &Event<Swim>) {
         let node = event.node;
+        if matches!(event.kind, EventKind::Crashed { .. }) {
+            self.departed.remove(&node);
+        }
+
         match &event.kind {
+            EventKind::Timer(_) | EventKind::Received(_) if self.departed.contains(&node) => {}
             EventKind::Crashed { .. } | EventKind::Paused => {
                 self.changes.retain(|(member, about), _| *member != node && *about != node);
                 self.follow_fault(at, node);
@@ -126,10 +132,10 @@ impl Story {
             EventKind::Received(envelope) if envelope.message.kind == MessageKind::Ping => {
                 self.send(envelope.message.probe, node, envelope.from, MessageKind::Ack);
             }
-            EventKind::Lost(envelope, _) => {
+            EventKind::Lost(envelope, reason) => {
                 let hops = self.hops.get_mut(&envelope.message.probe).into_iter().flatten();
                 for hop in hops.filter(|hop| hop.from == envelope.from && hop.to == node) {
-                    hop.is_lost = true;
+                    hop.loss = Some(*reason);
                 }
             }
             _ => {}
@@ -166,7 +172,12 @@ impl Story {
                 self.note_failure(probe);
                 self.note_change(node, Change { at, entry: *entry, source: None });
             }
-            (Step::SuspicionExpired(member), _) => self.note_verdict(at, node, *member),
+            (Step::ReachedIndirectly(_), Some(probe)) => {
+                self.rescuers.extend(sender(event).map(|helper| (probe, helper)));
+            }
+            (Step::Left, _) => {
+                self.departed.insert(node);
+            }
             (Step::Learned(entry), _) => {
                 self.note_change(node, Change { at, entry: *entry, source: sender(event) });
             }
@@ -193,7 +204,6 @@ impl Story {
         self.fault_time = Some(at);
         self.cut_off = None;
         self.doubt = None;
-        self.verdicts.clear();
     }
 
     /// Records a message, unless it comes too late to matter to its probe.
@@ -205,23 +215,12 @@ impl Story {
         // A duplicated message is answered twice.
         let hops = self.hops.entry(probe).or_default();
         if !hops.iter().any(|hop| hop.from == from && hop.to == to) {
-            hops.push(Hop { from, to, kind, is_lost: false });
-        }
-    }
-
-    /// Records that `member` has declared `about` dead.
-    fn note_verdict(&mut self, at: Micros, member: NodeId, about: NodeId) {
-        if self.subject == Some(about) {
-            self.verdicts.entry(member).or_insert(at);
+            hops.push(Hop { from, to, kind, loss: None });
         }
     }
 
     /// Records a change, unless it only confirms a suspicion that the member already had.
     fn note_change(&mut self, member: NodeId, change: Change) {
-        if change.entry.health == Health::Dead {
-            self.note_verdict(change.at, member, change.entry.member);
-        }
-
         let key = (member, change.entry.member);
         let is_confirmation = self.changes.get(&key).is_some_and(|earlier| {
             earlier.entry.health != Health::Alive

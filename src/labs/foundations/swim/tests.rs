@@ -97,9 +97,18 @@ fn a_split_that_outlasts_its_partition_is_explained() {
         ("1s:partition:n2.n5,15s:heal", true),
         ("1s:partition:n1.n2.n3,2s:heal", false),
     ] {
-        let history = simulate(&format!("do={actions}"));
-        let outcome = super::narration::outcome(&history, history.end());
+        let outcome = explanation_of(&format!("do={actions};at=end")).headline;
 
         assert_eq!(outcome.contains("never pings the dead"), is_split, "{actions}: {outcome}");
     }
+}
+
+#[test]
+fn a_false_death_names_every_safeguard_that_failed() {
+    let link = "loss=100pct;do=;at=end";
+    let headline = explanation_of(link).headline;
+
+    assert!(headline.contains("Direct and indirect probes"), "{headline}");
+    assert!(headline.contains("no refutation arrived in time"), "{headline}");
+    assert_eq!(violations(link), [super::invariants::ACCURACY]);
 }

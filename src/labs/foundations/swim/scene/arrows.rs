@@ -1,13 +1,14 @@
 //! The messages that mattered, as labeled arrows.
 
 use hb_diagram::scene::{Canvas, Label, Link, Route, Scene, Tone};
-use hb_sim::protocol::{NodeId, Status};
+use hb_sim::protocol::{DropReason, NodeId, Status};
 
 use super::layout::Layout;
-use crate::swim::moment::Moment;
-use crate::swim::story::Hop;
 use super::{ACK, GOSSIP, PING};
 use crate::swim::membership::Health;
+use crate::swim::moment::Moment;
+use crate::swim::narration::Letter;
+use crate::swim::story::Hop;
 
 /// How far along its route a lost message gets.
 const LOSS_POINT: f64 = 0.5;
@@ -38,6 +39,8 @@ pub(super) struct Arrows<'a> {
     pub scene: &'a mut Scene,
     pub layout: &'a Layout,
     pub moment: &'a Moment,
+    /// Collects the routes that are drawn, so that later labels can avoid them.
+    pub routes: &'a mut Vec<Route>,
 }
 
 impl Arrows<'_> {
@@ -56,8 +59,12 @@ impl Arrows<'_> {
 
         self.direct_probe();
         if self.moment.helpers().is_empty() {
-            self.gossip(self.moment.prober, Health::Suspect, &format!("“Suspect n{target}”"));
-            self.gossip(self.moment.prober, Health::Dead, &format!("“n{target} is dead”"));
+            self.gossip(
+                self.moment.prober,
+                Health::Suspect,
+                &format!("“Suspect {}”", Letter(target)),
+            );
+            self.gossip(self.moment.prober, Health::Dead, &format!("“{} is dead”", Letter(target)));
         } else {
             self.indirect_probe();
         }
@@ -75,13 +82,15 @@ impl Arrows<'_> {
         let is_outdated = has_crashed && ack.is_some() && !moment.story.has_doubt();
         let Some(ping) = self.hop(moment.prober, moment.target).filter(|_| !is_outdated) else {
             if is_cut {
+                self.routes.push(route);
                 self.scene.add("link", Link::cut(route));
                 self.label("ping", "bad link", route, Side::Right, Tone::Red);
             }
             return;
         };
 
-        if ping.is_lost {
+        if ping.loss.is_some() {
+            self.routes.push(route);
             self.scene.add("link", Link::idle(route));
         }
         self.exchange(moment.prober, moment.target);
@@ -90,10 +99,12 @@ impl Arrows<'_> {
         }
 
         let (text, tone) = match ack {
-            Some(ack) if ack.is_lost => ("Ack lost", Tone::Red),
+            Some(ack) if ack.loss.is_some() => ("Ack lost", Tone::Red),
             Some(_) => ("Ack: “Yes”", ACK),
-            None if ping.is_lost && is_cut => ("Bad link drops ping", Tone::Red),
-            None if ping.is_lost && !has_crashed => ("Ping lost", Tone::Red),
+            None if ping.loss == Some(DropReason::Partition) => ("Bad link drops ping", Tone::Red),
+            None if ping.loss.is_some_and(|reason| reason != DropReason::Down) => {
+                ("Ping lost", Tone::Red)
+            }
             None if moment.story.has_doubt() => ("No answer", Tone::Red),
             None => return,
         };
@@ -111,10 +122,10 @@ impl Arrows<'_> {
 
         let [helper] = helpers[..] else { return };
         let request = self.layout.route(prober, helper);
-        self.label("request", &format!("“Try n{target}”"), request, Side::Right, PING);
-        if self.hop(target, helper).is_some_and(|ack| !ack.is_lost) {
+        self.label("request", &format!("“Try {}”", Letter(target)), request, Side::Right, PING);
+        if self.hop(target, helper).is_some_and(|ack| ack.loss.is_none()) {
             let relay = self.layout.route(helper, target);
-            self.label("answer", &format!("n{target} answers"), relay, Side::Left, ACK);
+            self.label("answer", &format!("{} answers", Letter(target)), relay, Side::Left, ACK);
         }
     }
 
@@ -132,6 +143,7 @@ impl Arrows<'_> {
             }
 
             let route = self.layout.route(source, member);
+            self.routes.push(route);
             self.scene.add(format!("gossip/{member}"), Link::arrow(route, GOSSIP));
             if source == origin {
                 labels.extend(self.labels(text, route, self.outer_side(route), GOSSIP));
@@ -149,13 +161,14 @@ impl Arrows<'_> {
         for (hop, tone) in [(question, PING), (answer, ACK)] {
             let Some(hop) = hop else { continue };
             let route = self.layout.route(hop.from, hop.to).in_lane(lane);
-            let link = if hop.is_lost {
+            let link = if hop.loss.is_some() {
                 Link::lost(route.until(LOSS_POINT))
             } else if self.moment.is_in_flight(&hop) {
                 Link::dashed_arrow(route, tone)
             } else {
                 Link::arrow(route, tone)
             };
+            self.routes.push(route);
             self.scene.add(format!("hop/{}/{}", hop.from, hop.to), link);
         }
     }

@@ -1,4 +1,4 @@
-//! Where the members go: clockwise from n1, on the left. A member never changes places.
+//! Where the members go: clockwise from A, on the left. A member never changes places.
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 use hb_sim::protocol::NodeId;
@@ -57,7 +57,7 @@ impl Layout {
         distance == 1 || distance + 1 == self.members.len()
     }
 
-    /// Returns a member's 0-based place on the ring, clockwise from n1.
+    /// Returns a member's 0-based place on the ring, clockwise from A.
     fn place(&self, member: NodeId) -> usize {
         self.members.iter().take_while(|other| **other != member).count()
     }

@@ -7,16 +7,19 @@ mod tests;
 mod wording;
 
 use hb_diagram::scene::{
-    Actor, Callout, Canvas, Group, Icon, Label, Point, Rect, Scene, Stat, Target, Timer, Tone,
+    Actor, Align, Callout, Canvas, Group, Icon, Label, Point, Rect, Route, Scene, Stat, Target,
+    Timer, Tone,
 };
 use hb_sim::protocol::{Cluster, NodeId, Status};
 use hb_sim::{History, Micros};
 
 use self::arrows::Arrows;
 use self::layout::Layout;
-use super::moment::Moment;
-use super::Swim;
 use super::membership::Health;
+use super::moment::Moment;
+use super::narration::Letter;
+use super::outcome::Outcome;
+use super::{Swim, observer};
 
 /// The color of pings and of requests for them.
 const PING: Tone = Tone::Blue;
@@ -34,7 +37,8 @@ const TIMER_OFFSET: f64 = 20.0;
 pub fn draw(history: &History<Cluster<Swim>>, at: Micros, canvas: Canvas) -> Scene {
     let moment = Moment::new(history, at);
     let layout = Layout::new(canvas, &moment);
-    let mut scene = Scene::new(canvas, wording::description(&moment));
+    let explanation = Outcome::of(history, &moment).explain();
+    let mut scene = Scene::new(canvas, wording::description(&moment, &explanation.headline));
 
     for member in moment.members() {
         server(&mut scene, &moment, member, layout.bounds(member));
@@ -43,23 +47,28 @@ pub fn draw(history: &History<Cluster<Swim>>, at: Micros, canvas: Canvas) -> Sce
     for member in moment.members() {
         annotate(&mut scene, &layout, &moment, member);
     }
-    Arrows { scene: &mut scene, layout: &layout, moment: &moment }.draw();
+    if let Some(text) = &explanation.callout {
+        scene.add("callout", Callout::new(text, layout.callout(), canvas.bounds().width()));
+    }
 
-    let text = wording::callout(&moment);
-    scene.add("callout", Callout::new(&text, layout.callout(), canvas.bounds().width()));
+    let mut routes = Vec::new();
+    Arrows { scene: &mut scene, layout: &layout, moment: &moment, routes: &mut routes }.draw();
+    for member in moment.members() {
+        short_condition(&mut scene, &layout, &moment, member, &routes);
+    }
     scene
 }
 
 /// Returns how many members are really running, and how many the group has wrongly given up on.
 pub fn stats(history: &History<Cluster<Swim>>, at: Micros) -> Vec<Stat> {
-    let moment = Moment::new(history, at);
-    let members = moment.world.members();
+    let world = history.world_at(at);
+    let members = world.members();
     let running = members.iter().filter(|member| member.status == Status::Up).count();
-    let evicted = moment.evicted().count();
+    let evicted = observer::falsely_dead(&world).count();
     let evicted_tone = if evicted == 0 { Tone::Ink } else { Tone::Red };
 
     vec![
-        Stat::new("Servers running", format!("{running} of {}", members.len()), Tone::Ink),
+        Stat::new("Members running", format!("{running} of {}", members.len()), Tone::Ink),
         Stat::new("Wrongly declared dead", evicted.to_string(), evicted_tone),
     ]
 }
@@ -74,7 +83,7 @@ fn group(scene: &mut Scene, layout: &Layout, moment: &Moment) {
     scene.add_first_that_fits("others/caption", [caption.size(layout.text_size)]);
 }
 
-/// Draws a member's name, condition, and timer, as far as there is room for them.
+/// Draws a member's name and timer, and a condition of several lines, as far as there is room.
 fn annotate(scene: &mut Scene, layout: &Layout, moment: &Moment, member: NodeId) {
     let bounds = layout.bounds(member);
     let line_height = layout.text_size + 4.0;
@@ -86,10 +95,10 @@ fn annotate(scene: &mut Scene, layout: &Layout, moment: &Moment, member: NodeId)
     let name = if is_low { bounds.below(gap) } else { bounds.above(gap) };
     scene.add_first_that_fits(
         format!("n{member}/name"),
-        [label(&format!("n{member}"), name, Tone::Ink)],
+        [label(&Letter(member).to_string(), name, Tone::Ink)],
     );
 
-    if let Some((lines, tone)) = wording::condition(moment, member) {
+    if let Some((lines @ [_, _, ..], tone)) = wording::condition(moment, member) {
         let extent = line_height * (lines.len() - 1) as f64;
         let first = if is_low { bounds.above(gap + extent) } else { bounds.below(gap) };
         for (index, text) in lines.iter().enumerate() {
@@ -103,16 +112,50 @@ fn annotate(scene: &mut Scene, layout: &Layout, moment: &Moment, member: NodeId)
     suspicion_timer(scene, moment, member, name.offset(-TIMER_OFFSET, 0.0));
 }
 
+/// Labels a member's condition if it takes one line, clear of the arrows on `routes`.
+fn short_condition(
+    scene: &mut Scene,
+    layout: &Layout,
+    moment: &Moment,
+    member: NodeId,
+    routes: &[Route],
+) {
+    let Some((&[text], tone)) = wording::condition(moment, member) else { return };
+    let bounds = layout.bounds(member);
+    let gap = layout.text_size - 2.0;
+
+    let rows = [bounds.below(gap), bounds.above(gap)];
+    let shifts = [(0.0, Align::Middle), (gap, Align::Start), (-gap, Align::End)];
+    let labels = shifts.into_iter().flat_map(|(shift, align)| {
+        rows.map(|row| Label::new(text, row.offset(shift, 0.0), tone).align(align))
+    });
+    let clear = labels.filter(|label| !routes.iter().any(|route| crosses(*route, label.bounds())));
+    scene.add_first_that_fits(format!("n{member}/status/0"), clear);
+}
+
+/// Returns whether an arrow on `route`, or the cross of a lost message, would touch `area`.
+fn crosses(route: Route, area: Rect) -> bool {
+    const SAMPLES: u32 = 32;
+    const WIDTH: f64 = 10.0;
+
+    let mut points =
+        (0..=SAMPLES).map(|index| route.point_at(f64::from(index) / f64::from(SAMPLES)));
+    points.any(|point| Rect::around(point, WIDTH, WIDTH).overlaps(area))
+}
+
 /// Draws a member's icon, which the reader can select.
 fn server(scene: &mut Scene, moment: &Moment, member: NodeId, bounds: Rect) {
     let tone = if moment.has_left(member) { Tone::Red } else { Tone::Blue };
-    let name = format!("n{member}");
-    let fault = moment.world.status(member).fault();
-    scene.add(&name, Actor::new(Icon::Server, bounds, tone).fault(fault));
+    let key = format!("n{member}");
+    let fault = moment.world.fault(member);
+    scene.add(&key, Actor::new(Icon::Server, bounds, tone).fault(fault));
 
-    let target =
-        Target { node: member, action: format!("Select {name}"), bounds: bounds.expanded(4.0) };
-    scene.add(format!("{name}/target"), target);
+    let target = Target {
+        node: member,
+        action: format!("Select Member {}", Letter(member)),
+        bounds: bounds.expanded(4.0),
+    };
+    scene.add(format!("{key}/target"), target);
 }
 
 /// Draws the time that a member still gives the subject, if it suspects it.

@@ -40,10 +40,7 @@ fn a_bad_link_evicts_a_live_member_unless_a_helper_reaches_it() {
 
     let helped = "scenario=bad-link;indirect-probes=1";
     assert_eq!(text(helped, "n4/status/0").unwrap(), "✓ Alive");
-    assert_eq!(
-        text(helped, "callout").unwrap(),
-        "✓ n3 can still reach n4, so n4 stays in the group."
-    );
+    assert_eq!(text(helped, "callout").unwrap(), "✓ C reached D, so D stays in the group.");
 }
 
 #[test]
@@ -61,13 +58,13 @@ fn the_ring_wraps_around() {
 fn a_refutation_ends_the_suspicion() {
     assert_eq!(
         text("scenario=pause", "others/caption").unwrap(),
-        "Now they all think n4 may be dead"
+        "Now they all think D may be dead"
     );
     assert!(text("scenario=pause", "n1/timer").is_some());
 
     assert_eq!(
         text("scenario=pause;at=end", "others/caption").unwrap(),
-        "Now they all think n4 is alive"
+        "Now they all think D is alive"
     );
     assert_eq!(text("scenario=pause;at=end", "n1/timer"), None);
 }
@@ -82,4 +79,12 @@ fn the_time_to_remove_a_member_agrees_with_the_metric() {
         let expected = format!("After {:.1} s", observer::seconds(removal.unwrap()));
         assert!(text(link, "callout").unwrap().starts_with(&expected), "{link}");
     }
+}
+
+#[test]
+fn an_arrow_crosses_only_the_labels_in_its_way() {
+    let route = Route::straight(Point::new(0.0, 0.0), Point::new(0.0, 300.0));
+
+    assert!(crosses(route, Rect::new(-30.0, 20.0, 60.0, 14.0)));
+    assert!(!crosses(route, Rect::new(10.0, 20.0, 60.0, 14.0)));
 }

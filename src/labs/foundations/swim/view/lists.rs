@@ -4,6 +4,7 @@ use leptos::prelude::*;
 
 use crate::swim::Swim;
 use crate::swim::membership::Entry;
+use crate::swim::narration::Letter;
 use hb_components::player::playback::{Playback, Player};
 use hb_components::player::snapshot::distinct_snapshot;
 use hb_sim::ActionTarget;
@@ -43,7 +44,7 @@ pub fn view(player: Player<Cluster<Swim>>) -> AnyView {
         });
         row_view(playback, node, row)
     };
-    let heading = |node| view! { <th scope="col">{format!("n{node}")}</th> };
+    let heading = |node| view! { <th scope="col">{Letter(node).to_string()}</th> };
 
     view! {
         <figure class="panel swim-lists">
@@ -88,7 +89,7 @@ fn row_view(playback: Playback, node: NodeId, row: Memo<Row>) -> AnyView {
                     aria-pressed=move || (playback.selection.get() == target).to_string()
                     on:click=move |_| playback.toggle_selection(target)
                 >
-                    {move || format!("n{node} {}", row.read().status)}
+                    {move || format!("{} {}", Letter(node), row.read().status)}
                 </button>
             </th>
             {move || row.get().entries.into_iter().map(cell).collect_view()}

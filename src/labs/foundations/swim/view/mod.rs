@@ -44,8 +44,8 @@ fn legend() -> AnyView {
         {cluster::legend()}
         <ul>
             <li>
-                <b>"ping n4?"</b>
-                " A ping with a piggybacked update: n4 is suspect (?), alive (✓), or dead (✗)."
+                <b>"ping D?"</b>
+                " A ping with a piggybacked update: D is suspect (?), alive (✓), or dead (✗)."
             </li>
         </ul>
     }
