@@ -21,17 +21,17 @@ pub static LAB: Lab = Lab {
     ..Lab::new::<FailureDetector>(
         "failure-detector",
         "Failure detectors",
-        "n2 sends a heartbeat every second and crashes after a minute. n1 has to distinguish the \
-         crash from loss, delay, and pauses. Set a fixed timeout or use an adaptive detector, and \
-         trade false alarms against detection time.",
+        "The server sends a heartbeat every second and crashes after a minute. The monitor has to \
+         distinguish the crash from loss, delay, and pauses. Set a fixed timeout or use an \
+         adaptive detector, and trade false alarms against detection time.",
     )
 };
 
 /// The scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("lossy", "10% heartbeat loss").prompt(
-        "n1 suspects n2 whenever the silence reaches the timeout, but only the last time is a real \
-         crash. Raise the timeout until there are no false alarms.",
+        "The monitor suspects the server whenever the silence reaches the timeout, but only the \
+         last time is a real crash. Raise the timeout until there are no false alarms.",
     ),
     Scenario::new("compare", "All detectors, same heartbeats")
         .run("loss=5%;delay=200ms")
@@ -41,8 +41,8 @@ const SCENARIOS: &[Scenario] = &[
              margin until none raises a false alarm. Which one then detects the crash first?",
         ),
     Scenario::new("pause", "Five-second pause").run("timeout=3500ms;loss=0%;pause=5s").prompt(
-        "No heartbeats are lost, but n2 pauses once. Try to tolerate the pause and still detect \
-         the crash within five seconds.",
+        "No heartbeats are lost, but the server pauses once. Try to tolerate the pause and still \
+         detect the crash within five seconds.",
     ),
     Scenario::new("phi-learns", "φ with variable delay")
         .run("detector=akka;margin=0ms;timeout=1200ms;loss=0%;delay=200ms")
@@ -67,8 +67,8 @@ const SCENARIOS: &[Scenario] = &[
              tolerates the pause. See what that does to detection time.",
         ),
     Scenario::new("one-loss", "One lost heartbeat").run("uptime=14s;seed=11").prompt(
-        "One heartbeat is lost, and later n2 crashes. Find a timeout that tells them apart. What \
-         does it do to detection time?",
+        "One heartbeat is lost, and later the server crashes. Find a timeout that tells them \
+         apart. What does it do to detection time?",
     ),
 ];
 
@@ -93,11 +93,11 @@ const SYMPTOMS: &[Symptom] = &[
 choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
-        /// Number of times n2 was suspected while alive.
+        /// Number of times the server was suspected while alive.
         FalseAlarms = ("false-alarms", "False alarms"),
-        /// Time from the crash until n2 is permanently suspected.
+        /// Time from the crash until the server is permanently suspected.
         DetectionTime = ("detection-time", "Detection time (ms)"),
-        /// How long n1 waited after the last heartbeat.
+        /// How long the monitor waited after the last heartbeat.
         FinalTimeout = ("final-timeout", "Final timeout (ms)"),
     }
 }

@@ -63,8 +63,8 @@ impl Detector {
         Self { params: *params, window, threshold_deviations, previous: None }
     }
 
-    /// Records a heartbeat and returns the time at which n2 will be suspected unless another
-    /// arrives.
+    /// Records a heartbeat and returns the time at which the server will be suspected unless
+    /// another arrives.
     pub fn on_heartbeat(&mut self, arrival: Arrival) -> Micros {
         if let Some(sample) = self.sample(arrival) {
             self.window.push(sample, self.params.window);

@@ -9,7 +9,7 @@ const LOSS_STREAM: u64 = 1;
 /// The random stream that sets each heartbeat's delay.
 const DELAY_STREAM: u64 = 2;
 
-/// A heartbeat's arrival at n1.
+/// A heartbeat's arrival at the monitor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Arrival {
     /// The arrival time.
@@ -18,7 +18,7 @@ pub struct Arrival {
     pub seq: u64,
 }
 
-/// The delivery results for the heartbeats that n2 sends.
+/// The delivery results for the heartbeats that the server sends.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Heartbeats {
     /// The delivered heartbeats, in arrival order.
@@ -28,8 +28,8 @@ pub struct Heartbeats {
 }
 
 impl Heartbeats {
-    /// Simulates a run's heartbeats. The first is never lost, because n1 only monitors nodes it has
-    /// heard from.
+    /// Simulates a run's heartbeats. The first is never lost, because the monitor only monitors
+    /// nodes it has heard from.
     pub fn simulate(params: &Params, seed: u64) -> Self {
         let mut losses = Random::stream(seed, LOSS_STREAM);
         let mut delays = Random::stream(seed, DELAY_STREAM);

@@ -2,13 +2,19 @@
 //! against detection time.
 //!
 //! Each run is computed up front. `heartbeats` simulates heartbeat delivery, `detector` decides how
-//! long n1 waits for the next heartbeat, and `trace` combines the two into a sequence of gaps.
+//! long the monitor waits for the next heartbeat, and `trace` combines the two into a sequence of
+//! gaps.
 
 mod declaration;
 pub mod detector;
+mod explanation;
 pub mod heartbeats;
+mod invariants;
+mod outcome;
 mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 #[cfg(test)]
 mod tests;
 pub mod trace;

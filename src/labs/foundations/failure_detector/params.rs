@@ -9,13 +9,13 @@ pub const HEARTBEAT_INTERVAL: Micros = Micros::from_secs(1);
 /// The sequence number of the last heartbeat in a one-minute run. Numbering starts at 0, and
 /// heartbeat n is sent at second n.
 pub const ONE_MINUTE_LAST_SEQ: u64 = 60;
-/// The time from n2's last heartbeat to its crash.
+/// The time from the server's last heartbeat to its crash.
 const CRASH_DELAY: Micros = Micros::from_millis(400);
-/// The time from the last heartbeat before n2's pause to the pause.
+/// The time from the last heartbeat before the server's pause to the pause.
 const PAUSE_DELAY: Micros = Micros::from_millis(500);
 
 choices! {
-    /// The algorithm that n1 uses to decide how long to wait.
+    /// The algorithm that the monitor uses to decide how long to wait.
     pub enum DetectorKind {
         /// The timer resets whenever a heartbeat arrives.
         Fixed = ("fixed", "Fixed timeout"),
@@ -41,11 +41,11 @@ impl DetectorKind {
 /// The parameters of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Params {
-    /// The detector that n1 uses.
+    /// The detector that the monitor uses.
     pub kind: DetectorKind,
     /// The fixed detector's timeout, or the margin that an adaptive detector adds to its estimate.
     pub timeout: Micros,
-    /// The φ value at which n1 suspects n2.
+    /// The φ value at which the monitor suspects the server.
     pub threshold: u32,
     /// The number of recent heartbeats that a detector samples.
     pub window: usize,
@@ -53,9 +53,9 @@ pub struct Params {
     pub loss: i64,
     /// The mean network delay. Delays are exponentially distributed.
     pub delay: Micros,
-    /// The length of n2's single pause.
+    /// The length of the server's single pause.
     pub pause: Micros,
-    /// The sequence number of n2's last heartbeat.
+    /// The sequence number of the server's last heartbeat.
     pub last_seq: u64,
 }
 
@@ -79,13 +79,13 @@ impl Params {
         }
     }
 
-    /// Returns the time during which n2 is paused, which is empty if it has no pause.
+    /// Returns the time during which the server is paused, which is empty if it has no pause.
     pub fn pause_span(&self) -> Range<Micros> {
         let start = send_time(self.last_seq / 2).plus(PAUSE_DELAY);
         start..start.plus(self.pause)
     }
 
-    /// Returns the time at which n2 crashes.
+    /// Returns the time at which the server crashes.
     pub fn crash_time(&self) -> Micros {
         send_time(self.last_seq).plus(CRASH_DELAY)
     }
@@ -99,12 +99,12 @@ pub fn send_time(seq: u64) -> Micros {
 parameters! {
     DETECTOR: DetectorKind =
         Parameter::choice("detector", "Detector", DetectorKind::Fixed.as_default())
-            .group("n1")
-            .help("How n1 decides how long to wait for the next heartbeat.");
+            .group("Monitor")
+            .help("How the monitor decides how long to wait for the next heartbeat.");
     TIMEOUT: Micros = Parameter::time("timeout", "Fixed timeout", (500, 8_000), 1_500, 100)
         .help(
-            "The fixed-timeout detector suspects n2 after this much silence. The other detectors \
-             ignore it.",
+            "The fixed-timeout detector suspects the server after this much silence. The other \
+             detectors ignore it.",
         );
     MARGIN: Micros = Parameter::time("margin", "Safety margin", (0, 5_000), 500, 100)
         .help(
@@ -113,14 +113,14 @@ parameters! {
         );
     THRESHOLD: u32 = Parameter::count("threshold", "φ threshold", (1, 16), 8)
         .help(
-            "At 8, the detector suspects n2 once it puts the odds of such a long gap at one in 100 \
-             million.",
+            "At 8, the detector suspects the server once it puts the odds of such a long gap at \
+             one in 100 million.",
         );
     WINDOW: usize = Parameter::stops("window", "Sample window", Unit::Count, 1_000)
         .with_stops(&[5, 10, 30, 1_000])
         .help("Number of recent heartbeats an adaptive detector uses for its estimate.");
     LOSS: i64 = Parameter::number("loss", "Heartbeat loss", Unit::Percent, (0, 30), 10, 1)
-        .group("n2, network")
+        .group("Server, network")
         .help("Each heartbeat is dropped independently with this probability.");
     DELAY: Micros = Parameter::stops("delay", "Mean delay", Unit::Time, 20_000)
         .with_stops(&millis([0, 20, 50, 100, 200, 300, 500]))
@@ -128,12 +128,12 @@ parameters! {
             "Delays are exponentially distributed: most are below the mean, and a few are several \
              times longer.",
         );
-    PAUSE: Micros = Parameter::time("pause", "n2 pause", (0, 6_000), 0, 1_000)
+    PAUSE: Micros = Parameter::time("pause", "Server pause", (0, 6_000), 0, 1_000)
         .zero_label("none")
         .help(
-            "Halfway through the run, n2 pauses for this long and skips any heartbeats that were \
-             due.",
+            "Halfway through the run, the server pauses for this long and skips any heartbeats \
+             that were due.",
         );
-    UPTIME: Micros = Parameter::time("uptime", "n2 uptime", (14_000, 60_000), 60_000, 2_000)
-        .help("n2 sends heartbeats for this long, and then crashes.");
+    UPTIME: Micros = Parameter::time("uptime", "Server uptime", (14_000, 60_000), 60_000, 2_000)
+        .help("The server sends heartbeats for this long, and then crashes.");
 }

@@ -1,5 +1,6 @@
 //! Tests of the runs in the failure detection chapter and of properties that hold for every run.
 
+use super::invariants::{ACCURATE, IN_TIME};
 use super::trace::format_seconds;
 use super::{FailureDetector, LAB, Metric};
 use hb_sim::{History, Micros, Random, Run};
@@ -78,4 +79,10 @@ fn metrics_match_trace_for_random_params() {
         assert_eq!(metrics, expected.map(Some));
         assert!(trace.gaps.iter().all(|gap| gap.from < gap.deadline));
     }
+}
+
+#[test]
+fn each_invariant_can_be_violated() {
+    assert_eq!(violations("scenario=one-loss"), [ACCURATE]);
+    assert_eq!(violations("scenario=cassandra"), [IN_TIME]);
 }

@@ -2,9 +2,52 @@
 
 use super::detector::Detector;
 use super::heartbeats::Heartbeats;
-use super::params::Params;
+use super::params::{DetectorKind, HEARTBEAT_INTERVAL, Params, send_time};
 use hb_sim::Micros;
 use hb_sim::prose::format_thousands;
+
+/// Why no heartbeat arrived before a deadline, while the server was alive.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AlarmCause {
+    /// The timeout was shorter than the time between heartbeats.
+    ShortTimeout,
+    /// The server was paused whenever one was due.
+    Pause,
+    /// Every one that was due was lost, and there were this many.
+    Loss(usize),
+    /// Every one that was due was sent, but was too slow.
+    Delay,
+    /// Those that were due went missing for different reasons.
+    Mixed,
+}
+
+impl AlarmCause {
+    /// Looks up what became of each heartbeat that could have ended `gap` in time.
+    fn of(gap: &Gap, params: &Params, heartbeats: &Heartbeats) -> Self {
+        // Only Chen's estimator shortens its wait to make up for a late heartbeat.
+        if gap.timeout() < HEARTBEAT_INTERVAL && params.kind != DetectorKind::Chen {
+            return Self::ShortTimeout;
+        }
+
+        let due = (gap.seq + 1..=params.last_seq).take_while(|seq| send_time(*seq) <= gap.deadline);
+        let fates = due.map(|seq| {
+            if params.pause_span().contains(&send_time(seq)) {
+                Self::Pause
+            } else if heartbeats.lost.binary_search(&seq).is_ok() {
+                Self::Loss(1)
+            } else {
+                Self::Delay
+            }
+        });
+
+        let cause = fates.reduce(|cause, fate| match (cause, fate) {
+            (Self::Loss(count), Self::Loss(_)) => Self::Loss(count + 1),
+            _ if cause == fate => cause,
+            _ => Self::Mixed,
+        });
+        cause.unwrap_or(Self::ShortTimeout)
+    }
+}
 
 /// The interval between one accepted heartbeat and the next.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -13,14 +56,16 @@ pub struct Gap {
     pub seq: u64,
     /// The arrival time of that heartbeat.
     pub from: Micros,
-    /// The time at which n1 suspects n2 if the gap is still open.
+    /// The time at which the monitor suspects the server if the gap is still open.
     pub deadline: Micros,
     /// The arrival time of the next heartbeat, if there is one.
     pub until: Option<Micros>,
+    /// Why the gap raises a false alarm, if it does.
+    pub false_alarm: Option<AlarmCause>,
 }
 
 impl Gap {
-    /// Returns how long n1 waits before suspecting n2.
+    /// Returns how long the monitor waits before suspecting the server.
     pub fn timeout(&self) -> Micros {
         self.deadline.minus(self.from)
     }
@@ -41,12 +86,12 @@ impl Gap {
     }
 }
 
-/// The gaps and deadlines that n1 observes in a run.
+/// The gaps and deadlines that the monitor observes in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DetectorTrace {
     /// The gaps, in chronological order.
     pub gaps: Vec<Gap>,
-    /// The time at which n2 crashes.
+    /// The time at which the server crashes.
     pub crash_time: Micros,
 }
 
@@ -74,20 +119,26 @@ impl DetectorTrace {
             if let Some(previous) = gaps.last_mut() {
                 previous.until = Some(arrival.at);
             }
-            gaps.push(Gap { seq: arrival.seq, from: arrival.at, deadline, until: None });
+            gaps.push(Gap {
+                seq: arrival.seq,
+                from: arrival.at,
+                deadline,
+                until: None,
+                false_alarm: None,
+            });
         }
 
-        Self { gaps, crash_time: params.crash_time() }
-    }
-
-    /// Returns `true` if n1 suspects n2 during this gap while n2 is alive.
-    pub fn is_false_alarm(&self, gap: &Gap) -> bool {
-        gap.exceeds_deadline() && gap.deadline < self.crash_time
+        let crash_time = params.crash_time();
+        for gap in gaps.iter_mut().filter(|gap| gap.exceeds_deadline() && gap.deadline < crash_time)
+        {
+            gap.false_alarm = Some(AlarmCause::of(gap, params, heartbeats));
+        }
+        Self { gaps, crash_time }
     }
 
     /// Returns the number of false alarms.
     pub fn false_alarms(&self) -> u64 {
-        self.gaps.iter().filter(|gap| self.is_false_alarm(gap)).count() as u64
+        self.gaps.iter().filter(|gap| gap.false_alarm.is_some()).count() as u64
     }
 
     /// Returns the final gap, which never ends.
@@ -97,7 +148,7 @@ impl DetectorTrace {
         self.gaps.last().copied().unwrap_or_default()
     }
 
-    /// Returns the time from the crash until n2 is permanently suspected.
+    /// Returns the time from the crash until the server is permanently suspected.
     pub fn detection_time(&self) -> Micros {
         self.final_gap().deadline.minus(self.crash_time)
     }

@@ -7,26 +7,24 @@ use serde::Serialize;
 use super::Metric;
 use super::declaration::LAB;
 use super::heartbeats::Heartbeats;
-use super::params::{ONE_MINUTE_LAST_SEQ, Params, send_time};
-use super::trace::{DetectorTrace, format_alarms, format_seconds};
+use super::invariants::INVARIANTS;
+use super::outcome::Outcome;
+use super::params::{Params, send_time};
+use super::trace::{DetectorTrace, format_seconds};
 use hb_sim::{
-    Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Violation, World,
-    capitalize, violated,
+    Config, EventClass, Explanation, History, Importance, Lab, Micros, Property, Queue, World,
 };
 
-/// The maximum acceptable detection time.
-const MAX_DETECTION_TIME: Micros = Micros::from_secs(5);
-
-/// The state of a run, as n1's view of n2 is replayed from the trace.
+/// The state of a run, as the monitor's view of the server is replayed from the trace.
 #[derive(Clone, Debug)]
 pub struct FailureDetector {
     params: Params,
     trace: Arc<DetectorTrace>,
-    /// The number of times so far that n2 was suspected while alive.
-    false_alarms: u64,
-    has_crashed: bool,
+    /// The number of times so far that the server was suspected while alive.
+    pub(super) false_alarms: u64,
+    pub(super) has_crashed: bool,
     /// The detection time, once the crash has been detected.
-    detection_time: Option<Micros>,
+    pub(super) detection_time: Option<Micros>,
     queue: Queue<Event>,
 }
 
@@ -37,25 +35,25 @@ pub enum Event {
     Heartbeat {
         /// The heartbeat's sequence number.
         number: u64,
-        /// How long n1 will wait for the next heartbeat.
+        /// How long the monitor will wait for the next heartbeat.
         wait: Micros,
-        /// How long n2 had been suspected, if at all.
+        /// How long the server had been suspected, if at all.
         suspected: Option<Micros>,
     },
     /// The heartbeat with this sequence number arrives too late and is ignored.
     Outdated(u64),
     /// The heartbeat with this sequence number is lost.
     Lost(u64),
-    /// n2 pauses for this duration.
+    /// The server pauses for this duration.
     Paused(Micros),
-    /// n1 suspects n2 after a gap of this length, although n2 is alive.
+    /// The monitor suspects the server after a gap of this length, although the server is alive.
     FalseAlarm(Micros),
-    /// n1 suspects n2 after a gap of this length. n2 has crashed, but a heartbeat is still in
-    /// flight.
+    /// The monitor suspects the server after a gap of this length. The server has crashed, but a
+    /// heartbeat is still in flight.
     Suspected(Micros),
-    /// n2 crashes.
+    /// The server crashes.
     Crashed,
-    /// n2 becomes permanently suspected, this long after the crash.
+    /// The server becomes permanently suspected, this long after the crash.
     Detected(Micros),
 }
 
@@ -63,6 +61,11 @@ impl FailureDetector {
     /// Returns the run's parameters.
     pub fn params(&self) -> &Params {
         &self.params
+    }
+
+    /// Returns whether the monitor has waited from one heartbeat to the next.
+    pub(super) fn has_finished_gap(&self) -> bool {
+        self.trace.gaps.get(1).is_some_and(|second| second.from <= self.queue.now())
     }
 
     /// Returns the trace of the whole run, including future gaps.
@@ -124,7 +127,8 @@ impl World for FailureDetector {
                     format!(" and clears the suspicion after {}", format_seconds(length))
                 });
                 format!(
-                    "Heartbeat {number} arrives{cleared}. n1 waits up to {} for the next one.",
+                    "Heartbeat {number} arrives{cleared}. The monitor waits up to {} for the next \
+                     one.",
                     format_seconds(wait)
                 )
             }
@@ -132,23 +136,27 @@ impl World for FailureDetector {
                 format!("Heartbeat {number} arrives too late and is ignored.")
             }
             Event::Lost(number) => format!("Heartbeat {number} is lost."),
-            Event::Paused(length) => format!("n2 pauses for {}.", format_seconds(length)),
+            Event::Paused(length) => format!("The server pauses for {}.", format_seconds(length)),
             Event::FalseAlarm(wait) => {
                 format!(
-                    "False alarm: n1 suspects n2 after {} of silence, but n2 is alive.",
+                    "False alarm: the monitor suspects the server after {} of silence, but the \
+                     server is alive.",
                     format_seconds(wait)
                 )
             }
             Event::Suspected(wait) => format!(
-                "n1 suspects n2 after {} of silence, but one last heartbeat is still in flight.",
+                "The monitor suspects the server after {} of silence, but one last heartbeat is \
+                 still in flight.",
                 format_seconds(wait)
             ),
-            Event::Crashed => "n2 crashes.".to_owned(),
+            Event::Crashed => "The server crashes.".to_owned(),
             Event::Detected(Micros::ZERO) => {
-                "n1 already suspects n2, and the suspicion is now correct.".to_owned()
+                "The monitor already suspects the server, and the suspicion is now correct."
+                    .to_owned()
             }
             Event::Detected(elapsed) => format!(
-                "After {} of silence, n1 permanently suspects n2, {} after the crash.",
+                "After {} of silence, the monitor permanently suspects the server, {} after the \
+                 crash.",
                 format_seconds(self.trace.final_gap().timeout()),
                 format_seconds(elapsed)
             ),
@@ -167,45 +175,12 @@ impl World for FailureDetector {
         }
     }
 
-    fn outcome(&self) -> Option<String> {
-        let alarms = capitalize(&format_alarms(self.false_alarms));
-        let uptime = match self.params.last_seq {
-            ONE_MINUTE_LAST_SEQ => "a minute".to_owned(),
-            last_seq => format_seconds(send_time(last_seq)),
-        };
-
-        Some(match self.detection_time {
-            None if self.has_crashed => {
-                format!("{alarms}. n2 has crashed, but n1 can’t tell yet.")
-            }
-            None => format!("{alarms} so far, and n2 is alive."),
-            Some(Micros::ZERO) => {
-                format!("{alarms} in {uptime}. n2 was already suspected when it crashed.")
-            }
-            Some(elapsed) if elapsed > MAX_DETECTION_TIME => format!(
-                "{alarms} in {uptime}, but detecting the crash takes {}, over the \
-                 {MAX_DETECTION_TIME} limit.",
-                format_seconds(elapsed)
-            ),
-            Some(elapsed) => format!(
-                "{alarms} in {uptime}, and the crash is detected after {}.",
-                format_seconds(elapsed)
-            ),
-        })
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain())
     }
 
     fn properties() -> &'static [Property<Self>] {
         INVARIANTS
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        let world = history.world_at(at);
-        match (no_false_alarms(&world), detected_in_time(&world)) {
-            (Ok(()), Ok(())) => &[],
-            (Err(_), Ok(())) => &["accurate"],
-            (Ok(()), Err(_)) => &["in-time"],
-            (Err(_), Err(_)) => &["accurate", "in-time"],
-        }
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
@@ -219,28 +194,7 @@ impl World for FailureDetector {
     }
 }
 
-/// The two properties that a detector trades off: accuracy and detection time.
-const INVARIANTS: &[Property<FailureDetector>] = &[
-    Property::new("accurate", "No false alarms")
-        .description("n1 never suspects n2 before it crashes.")
-        .check(no_false_alarms),
-    Property::new("in-time", "Crash is detected in time")
-        .description("n1 permanently suspects n2 within 5 s of the crash.")
-        .check(detected_in_time),
-];
-
-fn no_false_alarms(world: &FailureDetector) -> Result<(), Violation> {
-    if world.false_alarms == 0 { Ok(()) } else { violated("n1 suspects n2 while it is alive") }
-}
-
-fn detected_in_time(world: &FailureDetector) -> Result<(), Violation> {
-    match world.detection_time.filter(|elapsed| *elapsed > MAX_DETECTION_TIME) {
-        None => Ok(()),
-        Some(elapsed) => violated(format!("detecting the crash takes {}", format_seconds(elapsed))),
-    }
-}
-
-/// Schedules heartbeat arrivals and losses, and n2's pause and crash.
+/// Schedules heartbeat arrivals and losses, and the server's pause and crash.
 fn schedule_heartbeats(
     queue: &mut Queue<Event>,
     params: &Params,
@@ -248,7 +202,7 @@ fn schedule_heartbeats(
     trace: &DetectorTrace,
 ) {
     let mut gaps = trace.gaps.iter().peekable();
-    // How long n2 was suspected in the gap that the next accepted heartbeat ends.
+    // How long the server was suspected in the gap that the next accepted heartbeat ends.
     let mut suspected = None;
 
     for arrival in &heartbeats.arrivals {
@@ -274,10 +228,10 @@ fn schedule_heartbeats(
     queue.schedule(trace.crash_time, Event::Crashed);
 }
 
-/// Schedules n1's suspicions.
+/// Schedules the monitor's suspicions.
 fn schedule_suspicions(queue: &mut Queue<Event>, trace: &DetectorTrace) {
     for gap in &trace.gaps {
-        if trace.is_false_alarm(gap) {
+        if gap.false_alarm.is_some() {
             queue.schedule(gap.deadline, Event::FalseAlarm(gap.timeout()));
         } else if gap.exceeds_deadline() && gap.until.is_some() {
             queue.schedule(gap.deadline, Event::Suspected(gap.timeout()));

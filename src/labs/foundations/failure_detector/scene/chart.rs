@@ -1,4 +1,5 @@
-//! The run so far: n1's silence grows until a heartbeat resets it or it reaches the timeout.
+//! The run so far: the monitor's silence grows until a heartbeat resets it or it reaches the
+//! timeout.
 
 use std::ops::Range;
 
@@ -8,7 +9,7 @@ use hb_sim::Micros;
 use super::moment::Moment;
 use super::{MONITOR, SERVER};
 use crate::failure_detector::DetectorKind;
-use crate::failure_detector::params::HEARTBEAT_INTERVAL;
+use crate::failure_detector::params::{HEARTBEAT_INTERVAL, send_time};
 use crate::failure_detector::trace::{Gap, format_seconds};
 
 /// The least silence on the vertical scale, and the least time after the crash on the horizontal
@@ -122,7 +123,8 @@ impl<'a> Chart<'a> {
                 Label::new(text, Point::new(self.plot.left, y), tone).align(Align::Start)
             };
 
-            let timeout = label(&timeout, start.y - TIMEOUT_RISE, Tone::Ink);
+            let top = self.top_under(label(&timeout, start.y, Tone::Ink).bounds(), start.y);
+            let timeout = label(&timeout, top - TIMEOUT_RISE, Tone::Ink);
             let title = label(title, self.plot.top - TITLE_RISE, MONITOR);
             scene.add_first_that_fits("timeout/name", [timeout]);
             scene.add_first_that_fits("silence/name", [title]);
@@ -166,6 +168,7 @@ impl<'a> Chart<'a> {
     /// Marks each time that the silence reached the timeout, and labels the latest of each kind.
     fn add_verdicts(&self, scene: &mut Scene) {
         const DOT_RADIUS: f64 = 4.5;
+        const LINE_HEIGHT: f64 = 19.0;
         let crossing = |gap: &Gap| self.point(gap.deadline, gap.timeout());
 
         let overruns = self.moment.false_alarms().map(|gap| [crossing(gap), self.peak(gap)]);
@@ -174,24 +177,37 @@ impl<'a> Chart<'a> {
             scene.add(format!("alarm/{}", gap.seq), Dot::new(crossing(gap), DOT_RADIUS, Tone::Red));
         }
         if let Some(gap) = self.moment.false_alarms().last() {
-            let label = self.inside("✗ False alarm", self.verdict_anchor(gap), Tone::Red);
+            let label = self.verdict_label("✗ False alarm", gap, Tone::Red);
             scene.add("alarm/label", label);
         }
 
         if let Some(gap) = self.moment.detection_time().and(self.moment.gaps.last()) {
             scene.add("detection", Dot::new(crossing(gap), DOT_RADIUS, Tone::Green));
-            let label = self.inside("✓ Detected", self.verdict_anchor(gap), Tone::Green);
-            if scene.has_room_for(label.bounds().expanded(1.5)) {
+            let label = self.verdict_label("✓ Detected", gap, Tone::Green);
+            let raised = Label::new(
+                "✓ Detected",
+                label.bounds().center().offset(0.0, -LINE_HEIGHT),
+                Tone::Green,
+            );
+            let mut labels = [label, raised].into_iter();
+            if let Some(label) =
+                labels.find(|label| scene.has_room_for(label.bounds().expanded(1.5)))
+            {
                 scene.add("detection/label", label);
             }
         }
     }
 
-    /// Says why heartbeats are missing, which n1 doesn't know.
+    /// Says why heartbeats are missing, which the monitor doesn't know.
     fn add_causes(&self, scene: &mut Scene) {
         let crash = self.moment.trace.crash_time..self.end;
-        self.add_outage(scene, "n2 crashed", crash, Tone::Gray);
-        self.add_outage(scene, "n2 paused", self.moment.params.pause_span(), Tone::Gold);
+        self.add_outage(scene, "crashed", crash, Tone::Gray);
+
+        // A pause between two heartbeats explains none of the silence.
+        let pause = self.moment.params.pause_span();
+        if (0..=self.moment.params.last_seq).any(|seq| pause.contains(&send_time(seq))) {
+            self.add_outage(scene, "paused", pause, Tone::Gold);
+        }
 
         for (index, sent) in self.moment.losses.iter().enumerate() {
             let anchor = self.point(*sent, Micros::ZERO).offset(0.0, CAUSE_DROP);
@@ -202,7 +218,7 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// Shades the time, so far, during which n2 sent nothing.
+    /// Shades the time, so far, during which the server sent nothing.
     fn add_outage(&self, scene: &mut Scene, name: &str, span: Range<Micros>, tone: Tone) {
         if span.is_empty() || self.moment.now < span.start {
             return;
@@ -228,9 +244,20 @@ impl<'a> Chart<'a> {
         Label::new(text, Point::new(x, anchor.y), tone)
     }
 
-    /// Returns the position of the label above a gap's tooth.
-    fn verdict_anchor(&self, gap: &Gap) -> Point {
-        self.peak(gap).offset(0.0, -14.0)
+    /// Creates a label above a gap's tooth, and above any taller one that it would cover.
+    fn verdict_label(&self, text: &str, gap: &Gap, tone: Tone) -> Label {
+        const RISE: f64 = 14.0;
+
+        let peak = self.peak(gap);
+        let top = self.top_under(self.inside(text, peak, tone).bounds(), peak.y);
+        self.inside(text, Point::new(peak.x, top - RISE), tone)
+    }
+
+    /// Returns the y coordinate of the tallest tooth between a label's sides, or `floor` if higher.
+    fn top_under(&self, label: Rect, floor: f64) -> f64 {
+        let peaks = self.moment.gaps.iter().map(|gap| self.peak(gap));
+        let covered = peaks.filter(|peak| (label.left..=label.right).contains(&peak.x));
+        covered.map(|peak| peak.y).fold(floor, f64::min)
     }
 
     /// Returns the top of a gap's tooth, so far.

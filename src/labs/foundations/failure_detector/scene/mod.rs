@@ -1,4 +1,5 @@
-//! The lab's scene: n2 sends heartbeats to n1, above a chart of the silence between them.
+//! The lab's scene: the server sends heartbeats to the monitor, above a chart of the silence
+//! between them.
 
 mod chart;
 mod moment;
@@ -14,15 +15,16 @@ use hb_sim::{History, Micros};
 use self::chart::Chart;
 use self::moment::{Moment, Truth};
 use super::FailureDetector;
+use super::outcome::Outcome;
 use super::trace::format_seconds;
 
-/// The color of n2 and its heartbeats.
+/// The color of the server and its heartbeats.
 const SERVER: Tone = Tone::Purple;
-/// The color of n1 and the silence that it measures.
+/// The color of the monitor and the silence that it measures.
 const MONITOR: Tone = Tone::Blue;
-/// The centers of n2 and n1 on a phone.
+/// The centers of the server and the monitor on a phone.
 const NARROW_CENTERS: [Point; 2] = [Point::new(68.0, 36.0), Point::new(264.0, 36.0)];
-/// The centers of n2 and n1 on the wide canvas.
+/// The centers of the server and the monitor on the wide canvas.
 const WIDE_CENTERS: [Point; 2] = [Point::new(150.0, 50.0), Point::new(510.0, 50.0)];
 
 /// Draws both nodes as of `at`, and the run so far.
@@ -32,7 +34,8 @@ pub fn draw(history: &History<FailureDetector>, at: Micros, canvas: Canvas) -> S
     let centers = canvas.pick(NARROW_CENTERS, WIDE_CENTERS);
     let [server, monitor] = centers.map(|center| Rect::around(center, size, size));
 
-    let mut scene = Scene::new(canvas, moment.description());
+    let explanation = Outcome::at(history, moment.now).explain();
+    let mut scene = Scene::new(canvas, moment.description(&explanation));
     add_server(&mut scene, &moment, server);
     add_monitor(&mut scene, &moment, monitor);
     add_link(&mut scene, &moment, Route::between(server.expanded(3.0), monitor), canvas);
@@ -40,7 +43,9 @@ pub fn draw(history: &History<FailureDetector>, at: Micros, canvas: Canvas) -> S
     Chart::new(&moment, history.end(), canvas).add_to(&mut scene);
 
     let center = canvas.bounds().below(canvas.pick(-20.0, -23.0));
-    scene.add("callout", Callout::new(&moment.callout(), center, canvas.bounds().width()));
+    if let Some(text) = &explanation.callout {
+        scene.add("callout", Callout::new(text, center, canvas.bounds().width()));
+    }
     scene
 }
 
@@ -66,29 +71,29 @@ pub fn stats(history: &History<FailureDetector>, at: Micros) -> Vec<Stat> {
     vec![alarms, Stat::new("From crash to detection", detection, Tone::Ink)]
 }
 
-/// Draws n2, with what it's really doing.
+/// Draws the server, with what it's really doing.
 fn add_server(scene: &mut Scene, moment: &Moment<'_>, bounds: Rect) {
     let (fault, status, tone) = match moment.truth() {
         Truth::Running => (None, "Running", SERVER),
         Truth::Paused => (Some(Fault::Paused), "Paused", Tone::Gold),
         Truth::Crashed => (Some(Fault::Crashed), "Crashed", Tone::Gray),
     };
-    scene.add("n2", Actor::new(Icon::Server, bounds, SERVER).fault(fault));
-    scene.add("n2/name", Label::name("Server n2", bounds));
-    scene.add("n2/status", Pill::status(status, bounds, tone));
+    scene.add("server", Actor::new(Icon::Server, bounds, SERVER).fault(fault));
+    scene.add("server/name", Label::name("Server", bounds));
+    scene.add("server/status", Pill::status(status, bounds, tone));
 }
 
-/// Draws n1, with what it believes.
+/// Draws the monitor, with what it believes.
 fn add_monitor(scene: &mut Scene, moment: &Moment<'_>, bounds: Rect) {
-    scene.add("n1", Actor::new(Icon::Server, bounds, MONITOR));
-    scene.add("n1/name", Label::name("Monitor n1", bounds));
+    scene.add("monitor", Actor::new(Icon::Server, bounds, MONITOR));
+    scene.add("monitor/name", Label::name("Monitor", bounds));
 
     let belief = match (moment.is_suspected(), moment.truth()) {
-        (false, _) => Pill::status("“n2 is alive”", bounds, MONITOR),
-        (true, Truth::Crashed) => Pill::status("✓ “n2 is dead”", bounds, Tone::Green).filled(),
-        (true, _) => Pill::status("✗ “n2 is dead”", bounds, Tone::Red).filled(),
+        (false, _) => Pill::status("“It’s alive”", bounds, MONITOR),
+        (true, Truth::Crashed) => Pill::status("✓ “It’s dead”", bounds, Tone::Green).filled(),
+        (true, _) => Pill::status("✗ “It’s dead”", bounds, Tone::Red).filled(),
     };
-    scene.add("n1/belief", belief);
+    scene.add("monitor/belief", belief);
 }
 
 /// Draws what became of the latest heartbeat.

@@ -1,12 +1,12 @@
 //! What is true at one moment of a run, and what the scene says about it.
 
-use hb_sim::{History, Micros};
+use hb_sim::{Explanation, History, Micros};
 
 use crate::failure_detector::trace::{Gap, format_seconds};
 use crate::failure_detector::world::Event;
 use crate::failure_detector::{DetectorTrace, FailureDetector, Params};
 
-/// What n2 is really doing, which n1 can't see.
+/// What the server is really doing, which the monitor can't see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Truth {
     Running,
@@ -45,7 +45,7 @@ impl<'a> Moment<'a> {
         }
     }
 
-    /// Returns what n2 is really doing.
+    /// Returns what the server is really doing.
     pub fn truth(&self) -> Truth {
         if self.now >= self.trace.crash_time {
             Truth::Crashed
@@ -56,7 +56,7 @@ impl<'a> Moment<'a> {
         }
     }
 
-    /// Returns whether n1's timer has run out.
+    /// Returns whether the monitor's timer has run out.
     pub fn is_suspected(&self) -> bool {
         self.gaps.last().is_some_and(|gap| gap.deadline <= self.now)
     }
@@ -68,7 +68,7 @@ impl<'a> Moment<'a> {
 
     /// Iterates over the gaps that have raised a false alarm so far.
     pub fn false_alarms(&self) -> impl Iterator<Item = &Gap> {
-        self.gaps.iter().filter(|gap| gap.deadline <= self.now && self.trace.is_false_alarm(gap))
+        self.gaps.iter().filter(|gap| gap.deadline <= self.now && gap.false_alarm.is_some())
     }
 
     /// Returns how long it took to detect the crash, once it has been detected.
@@ -77,54 +77,24 @@ impl<'a> Moment<'a> {
         (self.now >= self.trace.crash_time.plus(elapsed)).then_some(elapsed)
     }
 
-    /// Explains the latest false alarm, or else the detection.
-    pub fn callout(&self) -> String {
-        if let Some(gap) = self.false_alarms().last() {
-            return format!("To the monitor, {} looks like a crash.", self.false_alarm_cause(gap));
-        }
-
-        let Some(gap) = self.detection_time().and(self.gaps.last()) else {
-            return "Each heartbeat resets the monitor’s timer.".to_owned();
-        };
-        if self.losses.iter().any(|sent| *sent < gap.from) {
-            "The timeout outlasts a loss, and catches the crash.".to_owned()
-        } else {
-            format!("After {} of silence, the monitor gives up.", format_seconds(gap.timeout()))
-        }
-    }
-
-    /// Names what kept heartbeats from arriving before the deadline of `gap`.
-    fn false_alarm_cause(&self, gap: &Gap) -> &'static str {
-        let pause = self.params.pause_span();
-        if gap.from < pause.end && pause.start < gap.deadline && !pause.is_empty() {
-            return "a pause";
-        }
-
-        match self.losses_in(gap) {
-            0 => "a slow heartbeat",
-            1 => "a lost heartbeat",
-            _ => "a run of losses",
-        }
-    }
-
     /// Returns the scene's text equivalent.
-    pub fn description(&self) -> String {
+    pub fn description(&self, explanation: &Explanation) -> String {
         let truth = match self.truth() {
             Truth::Running => "is running",
             Truth::Paused => "is paused",
             Truth::Crashed => "has crashed",
         };
-        let mut text = format!("Server n2 sends monitor n1 a heartbeat every second. n2 {truth}.");
+        let mut text = format!("{} The server {truth}.", explanation.headline);
 
         if let Some(gap) = self.gaps.last() {
             let belief = if self.is_suspected() { "suspects" } else { "doesn’t suspect" };
             let silence = format_seconds(self.now.minus(gap.from));
             let timeout = format_seconds(gap.timeout());
             text += &format!(
-                " n1 has heard nothing for {silence}, and its timeout is {timeout}, so it {belief} \
-                 n2."
+                " The monitor has heard nothing for {silence}, and its timeout is {timeout}, so it \
+                 {belief} the server."
             );
         }
-        format!("{text} {}", self.callout())
+        format!("{text} {}", explanation.callout.as_deref().unwrap_or_default())
     }
 }

@@ -35,10 +35,10 @@ fn extreme_settings_fit() {
 
 #[test]
 fn a_suspicion_is_wrong_until_the_crash() {
-    assert_eq!(text("scenario=one-loss;at=6900ms", "n2/status").unwrap(), "Running");
-    assert_eq!(text("scenario=one-loss;at=6900ms", "n1/belief").unwrap(), "✗ “n2 is dead”");
-    assert_eq!(text("scenario=one-loss;at=7500ms", "n1/belief").unwrap(), "“n2 is alive”");
-    assert_eq!(text("scenario=one-loss", "n1/belief").unwrap(), "✓ “n2 is dead”");
+    assert_eq!(text("scenario=one-loss;at=6900ms", "server/status").unwrap(), "Running");
+    assert_eq!(text("scenario=one-loss;at=6900ms", "monitor/belief").unwrap(), "✗ “It’s dead”");
+    assert_eq!(text("scenario=one-loss;at=7500ms", "monitor/belief").unwrap(), "“It’s alive”");
+    assert_eq!(text("scenario=one-loss", "monitor/belief").unwrap(), "✓ “It’s dead”");
 }
 
 #[test]
@@ -54,8 +54,20 @@ fn the_callout_names_the_cause_of_a_false_alarm() {
 
 #[test]
 fn nothing_is_drawn_before_it_happens() {
-    for key in ["loss/0", "alarm/label", "n2 crashed", "detection"] {
+    for key in ["loss/0", "alarm/label", "crashed", "detection"] {
         assert!(text("scenario=one-loss", key).is_some(), "{key}");
         assert_eq!(text("scenario=one-loss;at=5400ms", key), None, "{key}");
     }
+}
+
+#[test]
+fn a_timeout_under_the_interval_is_not_blamed_on_the_network_or_a_brief_pause() {
+    let link = "scenario=lossy;timeout=750ms;pause=1ms;at=end";
+
+    assert_eq!(
+        text(link, "callout").unwrap(),
+        "A 0.75 s timeout is shorter than the 1 s interval."
+    );
+    assert_eq!(text(link, "paused/label"), None);
+    assert!(draw(&simulate(link), Micros::END, Canvas::Wide).text_of("detection/label").is_some());
 }

@@ -70,9 +70,9 @@ impl Comparison {
             Axis::bottom(&time, bottom).ticks(bounds.x(56.0), format_time).title("time").render();
 
         svg! {
-            {label("tick-label", (MARGIN, 14.0), "start", "heartbeats arriving at n1")}
+            {label("tick-label", (MARGIN, 14.0), "start", "heartbeats that arrive")}
             <path class="failure-detector-bars" d=ticks />
-            {label("tick-label", (time.map(self.crash_time) + 8.0, 32.0), "start", "n2 crashes")}
+            {label("tick-label", (time.map(self.crash_time) + 8.0, 32.0), "start", "crash")}
             {rows}
             {time_axis}
         }
@@ -95,7 +95,7 @@ fn row(kind: DetectorKind, trace: &DetectorTrace, time: &TimeScale, middle: f64)
     let crash = time.map(trace.crash_time);
     let detected = time.map(trace.crash_time.plus(trace.detection_time()));
 
-    let alarms = trace.gaps.iter().filter(|gap| trace.is_false_alarm(gap));
+    let alarms = trace.gaps.iter().filter(|gap| gap.false_alarm.is_some());
     let crosses: String = alarms
         .map(|gap| format!("M{:.1} {y:.1}m-4 -4l8 8m0 -8l-8 8", time.map(gap.deadline)))
         .collect();

@@ -88,7 +88,7 @@ fn timeout_handle(frame: Frame, playback: Playback, at: Signal<(f64, f64)>) -> i
     move || {
         let parameter = parameter.get();
         view! {
-            <DragHandle playback parameter label="How long n1 waits" drag_range at>
+            <DragHandle playback parameter label="How long the monitor waits" drag_range at>
                 <circle class="handle-mark" r="9" />
                 <path class="handle-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
             </DragHandle>
