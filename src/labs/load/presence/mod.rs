@@ -5,11 +5,16 @@
 //! models missing heartbeats.
 
 mod declaration;
+mod explanation;
 mod heartbeats;
+mod invariants;
 mod narration;
+mod outcome;
 pub mod params;
+#[cfg(test)]
+mod random_tests;
 mod reconnect;
-mod scene;
+pub mod scene;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -1,9 +1,8 @@
-//! Narration of events and outcomes.
+//! Narration of events.
 
-use super::heartbeats::PresenceStats;
 use super::params::Params;
-use super::reconnect::{CLIENTS_PER_GATEWAY, CONTACTS_PER_USER, ReconnectStats};
-use super::world::{Event, Presence, REPORT_INTERVAL};
+use super::reconnect::{CONTACTS_PER_USER, ReconnectStats};
+use super::world::{Event, REPORT_INTERVAL};
 use hb_sim::Micros;
 use hb_sim::prose::format_thousands;
 
@@ -45,40 +44,6 @@ pub(super) fn describe_event(params: &Params, event: &Event) -> String {
             params.offline_after()
         ),
     }
-}
-
-/// Summarizes the outcome of the reconnect storm.
-pub(super) fn reconnect_outcome(world: &Presence) -> String {
-    let stats = world.reconnect_stats();
-    let clients = format_thousands(CLIENTS_PER_GATEWAY);
-    let recovered_at = world.storm().recovery_time().filter(|_| world.disconnected() == 0);
-
-    let progress = match recovered_at {
-        Some(at) => format!("The last of {clients} reconnected after {at}"),
-        None => {
-            let elapsed = Micros::from_millis(world.now().0 / 1_000);
-            let reconnected = format_thousands(stats.reconnected);
-            format!("After {elapsed}, {reconnected} of {clients} have reconnected")
-        }
-    };
-
-    match (stats.wasted, world.presence_updates()) {
-        (0, 0) => format!("{progress}. No user was marked offline."),
-        (0, updates) => {
-            format!("{progress}. The crash caused {} presence updates.", format_thousands(updates))
-        }
-        (wasted, _) => format!("{progress}. Timeouts wasted {} logins.", format_thousands(wasted)),
-    }
-}
-
-/// Summarizes the effects of the heartbeat timeout.
-pub(super) fn ghost_outcome(stats: PresenceStats) -> String {
-    format!(
-        "{} users have left but still show as online. {}% of late heartbeats falsely marked a user \
-         offline.",
-        format_thousands(stats.ghosts),
-        stats.flap_percent()
-    )
 }
 
 /// Describes a reporting interval, given the counts at its start and end.

@@ -68,7 +68,7 @@ impl ReconnectStorm {
     }
 
     /// Returns the first time at which the counts satisfy `predicate`.
-    pub fn first_time_when(&self, predicate: fn(&ReconnectStats) -> bool) -> Option<Micros> {
+    pub fn first_time_when(&self, predicate: impl Fn(&ReconnectStats) -> bool) -> Option<Micros> {
         let mut snapshots = (0..).zip(&self.snapshots);
         let (tick, _) = snapshots.find(|(_, stats)| predicate(stats))?;
         Some(Micros(tick * TICK.0))

@@ -1,5 +1,6 @@
 //! Tests the runs from the real-time chapter, and properties of every run.
 
+use super::invariants::{NO_WASTE, STEADY_STATUS};
 use super::params::RUN_DURATION;
 use super::reconnect::CLIENTS_PER_GATEWAY;
 use super::{LAB, Metric, Params, Presence, ReconnectStorm};
@@ -57,4 +58,15 @@ fn counts_respect_client_total_and_capacity() {
         assert!(stats.reconnected + stats.wasted <= params.capacity * run_seconds, "{params:?}");
         assert!(!LAB.engine.transcript(&run).is_empty());
     }
+}
+
+#[test]
+fn each_invariant_can_be_violated() {
+    assert_eq!(violations("scenario=reconnect-storm"), [NO_WASTE]);
+    assert_eq!(violations("scenario=flapping"), [STEADY_STATUS]);
+}
+
+#[test]
+fn the_headline_keeps_up_between_reports() {
+    assert!(explanation_of("at=3s").headline.starts_with("After 3 s, 1,500 of 25,000"));
 }

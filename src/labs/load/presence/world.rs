@@ -6,19 +6,17 @@ use serde::Serialize;
 
 use super::declaration::LAB;
 use super::heartbeats::{HeartbeatGaps, PresenceStats};
+use super::invariants::INVARIANTS;
+use super::outcome::Outcome;
 use super::params::{Params, RUN_DURATION};
 use super::reconnect::{CLIENTS_PER_GATEWAY, CONTACTS_PER_USER, ReconnectStats, ReconnectStorm};
 use super::{Metric, narration};
-use hb_sim::prose::format_thousands;
 use hb_sim::{
-    Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Violation, World,
-    violated,
+    Config, EventClass, Explanation, History, Importance, Lab, Micros, Property, Queue, World,
 };
 
 /// The time between reports.
 pub(super) const REPORT_INTERVAL: Micros = Micros::from_secs(2);
-/// The maximum percentage of late heartbeats that may mark a user offline.
-const MAX_FLAP_PERCENT: u64 = 10;
 
 /// The simulation state of the `presence` lab.
 #[derive(Clone, Debug)]
@@ -212,27 +210,12 @@ impl World for Presence {
         }
     }
 
-    fn outcome(&self) -> Option<String> {
-        Some(if self.params.crashes {
-            narration::reconnect_outcome(self)
-        } else {
-            narration::ghost_outcome(self.presence_stats())
-        })
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain())
     }
 
     fn properties() -> &'static [Property<Self>] {
         INVARIANTS
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        let world = history.world_at(at);
-        if no_wasted_logins(&world).is_err() {
-            &["no-waste"]
-        } else if status_rarely_flaps(&world).is_err() {
-            &["steady-dots"]
-        } else {
-            &[]
-        }
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
@@ -258,39 +241,4 @@ impl World for Presence {
 /// Divides, rounding to the nearest integer.
 fn divide_rounded(dividend: u64, divisor: u64) -> u64 {
     (dividend + divisor / 2) / divisor
-}
-
-const INVARIANTS: &[Property<Presence>] = &[
-    Property::new("no-waste", "No wasted logins")
-        .description("No login is processed for a client that has already timed out.")
-        .check(no_wasted_logins)
-        .skip_reason(|world| (!world.params.crashes).then_some("No gateway crashes in this run.")),
-    Property::new("steady-dots", "Status rarely flaps")
-        .description("Over the whole run, at most 10% of late heartbeats mark a user offline.")
-        .check(status_rarely_flaps)
-        .skip_reason(|world| {
-            world.params.crashes.then_some("Checked only in runs without a crash.")
-        }),
-];
-
-fn no_wasted_logins(world: &Presence) -> Result<(), Violation> {
-    match world.reconnect_stats().wasted {
-        0 => Ok(()),
-        wasted => violated(format!(
-            "gateways are processing logins for clients that already timed out ({} so far)",
-            format_thousands(wasted)
-        )),
-    }
-}
-
-fn status_rarely_flaps(world: &Presence) -> Result<(), Violation> {
-    // Only check at the end, since the rate is noisy over the first few heartbeats.
-    if world.params.crashes || world.now() < RUN_DURATION {
-        return Ok(());
-    }
-
-    match world.presence_stats().flap_percent() {
-        ..=MAX_FLAP_PERCENT => Ok(()),
-        percent => violated(format!("{percent}% of late heartbeats mark a user offline")),
-    }
 }

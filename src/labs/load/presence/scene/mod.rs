@@ -10,6 +10,7 @@ use hb_diagram::scene::{Canvas, Scene, Stat, Tone};
 use hb_sim::{History, Micros};
 
 use super::Presence;
+use super::explanation::seconds;
 
 /// The color of a client that is waiting, and of what it sends.
 const CLIENT: Tone = Tone::Blue;
@@ -32,9 +33,4 @@ pub fn stats(history: &History<Presence>, at: Micros) -> Vec<Stat> {
     } else {
         silence::stats(history, at)
     }
-}
-
-/// Formats a time in whole seconds.
-fn seconds(time: Micros) -> String {
-    format!("{} s", time.0 / 1_000_000)
 }

@@ -1,18 +1,20 @@
 //! Draws two users who go silent, on a timeline that starts at their last heartbeats. Ben has left
-//! and Cem is in a tunnel, but the gateway has one timeout for both.
+//! and Cleo is in a tunnel, but the gateway has one timeout for both.
 
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Cell, Dot, Icon, Label, Mark, Point, Rect, Scene, Stat, Tone,
-    text_width,
+    Actor, Align, Callout, Canvas, Cell, Dot, Icon, Label, Mark, Person, Point, Rect, Scene, Stat,
+    Tone, text_width,
 };
 use hb_sim::prose::format_thousands;
 use hb_sim::{History, Micros};
 
-use super::{CLIENT, GATEWAY, seconds};
-use crate::presence::heartbeats::PresenceStats;
+use super::{CLIENT, seconds};
+use crate::presence::outcome::Silence;
 use crate::presence::params::RUN_DURATION;
-use crate::presence::{Params, Presence, narration};
+use crate::presence::{Params, Presence};
 
+/// The color of the gateway, which leaves purple to Ben.
+const GATEWAY: Tone = Tone::Ink;
 /// The lengths that the timeline can have, so that a small change of timeout doesn't rescale it.
 const SHORT_SPANS: [Micros; 2] = [Micros::from_secs(90), Micros::from_secs(150)];
 const LONGEST_SPAN: Micros = Micros::from_secs(290);
@@ -27,18 +29,19 @@ enum User {
     /// The user who has left.
     Ben,
     /// The user who is in a tunnel.
-    Cem,
+    Cleo,
 }
 
-/// Draws both users. The run up to `at` decides how long Cem's tunnel is.
+/// Draws both users. The run up to `at` decides how long Cleo's tunnel is.
 pub fn draw(history: &History<Presence>, at: Micros, canvas: Canvas) -> Scene {
     let silence = Silence::new(history.last(), at);
     let timeline = Timeline::new(canvas, silence.params.offline_after());
+    let explanation = silence.explain();
+    let callout = explanation.callout.unwrap_or_default();
     let description = format!(
-        "A gateway marks a user offline after {} of silence. {} {}",
-        silence.params.offline_after(),
-        silence.reason(),
-        narration::ghost_outcome(silence.totals)
+        "{} A gateway marks a user offline after {} of silence. {callout}",
+        explanation.headline,
+        silence.params.offline_after()
     );
 
     let mut scene = Scene::new(canvas, description);
@@ -47,7 +50,7 @@ pub fn draw(history: &History<Presence>, at: Micros, canvas: Canvas) -> Scene {
     draw_signal_loss(&mut scene, timeline, &silence);
 
     let center = canvas.bounds().below(-22.0);
-    scene.add("reason", Callout::new(silence.reason(), center, canvas.bounds().width()));
+    scene.add("callout", Callout::new(&callout, center, canvas.bounds().width()));
     scene
 }
 
@@ -60,45 +63,6 @@ pub fn stats(history: &History<Presence>, at: Micros) -> Vec<Stat> {
         Stat::new("Ghosts like Ben", format_thousands(totals.ghosts), Tone::Ink),
         Stat::new("In a tunnel, shown offline", flaps, Tone::Ink),
     ]
-}
-
-/// What the timeout does to two typical users, and to everyone.
-struct Silence {
-    params: Params,
-    totals: PresenceStats,
-    /// The time from Ben's last heartbeat until he leaves, which is the mean.
-    departure: Micros,
-    /// The time between Cem's heartbeats, which is the upper quartile of the late ones so far.
-    /// Until one has been late, his is on time.
-    gap: Micros,
-}
-
-impl Silence {
-    fn new(world: &Presence, at: Micros) -> Self {
-        let params = *world.params();
-        let at = at.min(RUN_DURATION);
-        let mut gaps: Vec<Micros> = world.gaps().late_gaps(at).collect();
-        gaps.sort_unstable();
-
-        Self {
-            params,
-            totals: world.gaps().stats_at(at),
-            departure: Micros(params.heartbeat_interval.0 / 2),
-            gap: gaps.get(gaps.len() * 3 / 4).copied().unwrap_or(params.heartbeat_interval),
-        }
-    }
-
-    fn flaps(&self) -> bool {
-        self.gap > self.params.offline_after()
-    }
-
-    fn reason(&self) -> &'static str {
-        if self.flaps() {
-            "The gateway gives up on Cem too soon."
-        } else {
-            "Waiting for Cem keeps Ben online too."
-        }
-    }
 }
 
 /// The places of the two rows, and their time scale.
@@ -120,7 +84,7 @@ impl Timeline {
     fn bar(self, user: User) -> Rect {
         let row: f64 = match user {
             User::Ben => 0.0,
-            User::Cem => 1.0,
+            User::Cleo => 1.0,
         };
         self.canvas.pick(
             Rect::new(52.0, 86.0 + 90.0 * row, 276.0, 26.0),
@@ -167,7 +131,7 @@ fn draw_gateway(scene: &mut Scene, timeline: Timeline, params: &Params) {
     scene.add("gateway/name", name.align(align));
     scene.add("gateway/wait", Label::new(wait, anchor.offset(0.0, 8.0), GATEWAY).align(align));
 
-    let ends = [bounds.below(2.0), Point::new(x, timeline.bar(User::Cem).bottom + 4.0)];
+    let ends = [bounds.below(2.0), Point::new(x, timeline.bar(User::Cleo).bottom + 4.0)];
     scene.add("gateway/deadline", Mark::lines([ends], GATEWAY).dashed());
 }
 
@@ -192,34 +156,34 @@ fn draw_departure(scene: &mut Scene, timeline: Timeline, silence: &Silence) {
     scene.add("Ben/last/name", Label::new("Last heartbeat", anchor, CLIENT).align(Align::Start));
 }
 
-/// Draws Cem's row: he shows as offline if his next heartbeat misses the deadline.
+/// Draws Cleo's row: she shows as offline if her next heartbeat misses the deadline.
 fn draw_signal_loss(scene: &mut Scene, timeline: Timeline, silence: &Silence) {
     let Timeline { offline_after, span, .. } = timeline;
     let gap = silence.gap;
-    draw_user(scene, timeline, User::Cem, "Cem", "In a tunnel");
+    draw_user(scene, timeline, User::Cleo, "Cleo", "In a tunnel");
 
-    let segment = |from, to| timeline.segment(User::Cem, from, to);
+    let segment = |from, to| timeline.segment(User::Cleo, from, to);
     if silence.flaps() {
         scene.add(
-            "Cem/online",
+            "Cleo/online",
             status(&["Online"], segment(Micros::ZERO, offline_after), Tone::Green),
         );
         let flap = status(&["✗ Offline", "Offline", "✗"], segment(offline_after, gap), Tone::Red);
-        scene.add("Cem/flap", flap.filled());
-        scene.add("Cem/back", status(&["Online again"], segment(gap, span), Tone::Green));
+        scene.add("Cleo/flap", flap.filled());
+        scene.add("Cleo/back", status(&["Online again"], segment(gap, span), Tone::Green));
     } else {
         scene.add(
-            "Cem/online",
+            "Cleo/online",
             status(&["✓ Stays online"], segment(Micros::ZERO, span), Tone::Green),
         );
     }
 
-    let heartbeat = timeline.heartbeat(User::Cem, gap);
-    scene.add("Cem/heartbeat", Dot::new(heartbeat, 5.0, CLIENT));
+    let heartbeat = timeline.heartbeat(User::Cleo, gap);
+    scene.add("Cleo/heartbeat", Dot::new(heartbeat, 5.0, CLIENT));
     let text = format!("Heartbeat at {}", seconds(gap));
     let labels = [(9.0, Align::Start), (-9.0, Align::End)]
         .map(|(shift, align)| Label::new(&text, heartbeat.offset(shift, 0.0), CLIENT).align(align));
-    scene.add_first_that_fits("Cem/heartbeat/name", labels);
+    scene.add_first_that_fits("Cleo/heartbeat/name", labels);
 }
 
 /// Draws a user's phone, and what happens to it after its last heartbeat.
@@ -228,7 +192,11 @@ fn draw_user(scene: &mut Scene, timeline: Timeline, user: User, name: &str, stor
     let height = timeline.canvas.pick(40.0, 66.0);
     let phone =
         Rect::around(Point::new(bar.left / 2.0 - 2.0, bar.center().y - 6.0), 0.56 * height, height);
-    scene.add(name, Actor::new(Icon::Phone, phone, CLIENT));
+    let person = match user {
+        User::Ben => Person::BEN,
+        User::Cleo => Person::CLEO,
+    };
+    scene.add(name, Actor::new(Icon::Phone, phone, person.tone));
     scene.add(format!("{name}/name"), Label::name(name, phone));
 
     let start = Point::new(bar.left, bar.top - TEXT_OFFSET);

@@ -50,6 +50,6 @@ fn a_grace_period_hides_the_crash_from_contacts() {
 
 #[test]
 fn a_short_timeout_marks_a_user_in_a_tunnel_offline() {
-    assert_eq!(final_scene("scenario=ghosts").text_of("Cem/flap"), None);
-    assert_eq!(final_scene("scenario=flapping").text_of("Cem/flap").unwrap(), "✗ Offline");
+    assert_eq!(final_scene("scenario=ghosts").text_of("Cleo/flap"), None);
+    assert_eq!(final_scene("scenario=flapping").text_of("Cleo/flap").unwrap(), "✗ Offline");
 }

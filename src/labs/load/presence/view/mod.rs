@@ -3,13 +3,14 @@
 use hb_components::diagrams::scene::{SceneView, visualization};
 use hb_components::layout::shell::Shell;
 use hb_components::player::playback::Player;
-use hb_components::player::snapshot::current_snapshot;
 use hb_components::widgets::outcome::OutcomeOverride;
 use hb_components::widgets::visualizations::{Visualization, is_shown};
+use hb_sim::Micros;
 use leptos::prelude::*;
 
+use super::Presence;
+use super::outcome::Silence;
 use super::scene::{self, silence};
-use super::{Presence, narration};
 
 /// Renders the lab with the given run.
 #[must_use]
@@ -18,13 +19,12 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
 
     // When a gateway crashes, the run's outcome describes the reconnects, so the ghost view needs
     // its own summary.
-    let snapshot = current_snapshot(player);
     let shows_ghosts = is_shown(player.playback, "ghost-users");
     let outcome = Memo::new(move |_| {
         if !shows_ghosts.get() {
             return None;
         }
-        snapshot.with(|snapshot| ghost_summary(&snapshot.world))
+        ghost_summary(player.history.get().last(), player.playback.at())
     });
     provide_context(OutcomeOverride(outcome));
 
@@ -39,8 +39,8 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
 }
 
 /// Summarizes the ghost users, unless the run's own outcome already does.
-fn ghost_summary(world: &Presence) -> Option<String> {
-    world.params().crashes.then(|| narration::ghost_outcome(world.presence_stats()))
+fn ghost_summary(world: &Presence, at: Micros) -> Option<String> {
+    world.params().crashes.then(|| Silence::new(world, at).explain().headline)
 }
 
 /// Shows the silent users, even in a run whose scene is about a crash.

@@ -59,6 +59,13 @@ impl Layout {
         shifted(self.first_delayed, (PHONES - 1 - index) as f64)
     }
 
+    /// Returns the place of a client with its delay beside it, once everyone is back.
+    pub fn past_delay(self, index: usize) -> Rect {
+        let first = self.canvas.pick(Point::new(66.0, 68.0), Point::new(126.0, 118.0));
+        let pitch = self.canvas.pick(54.0, 82.0);
+        phone(first.offset(pitch * index as f64, 0.0), self.canvas.pick(28.0, 46.0))
+    }
+
     /// Returns the place of a login in a queue with room for `slots`. The head is position 0.
     pub fn queued(self, position: usize, slots: usize) -> Rect {
         let column = self.logins.column(slots.saturating_sub(position + 1), slots);

@@ -1,20 +1,19 @@
 //! Draws gateway D's clients on their way through the login queue to the other gateways.
 
 mod layout;
-mod state;
 
 use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Cell, Fault, Group, Icon, Label, Link, Pill, Point, Rect, Route,
-    Scene, Sign, Stat, Symbol, Timer, Tone,
+    Scene, Sign, Stat, Symbol, Timer, Tone, Trend,
 };
 use hb_sim::prose::format_thousands;
 use hb_sim::{History, Micros, cast};
 
 use self::layout::{Layout, PHONES};
-use self::state::Storm;
 use super::{CLIENT, GATEWAY, seconds};
-use crate::presence::Presence;
+use crate::presence::outcome::Storm;
 use crate::presence::reconnect::CLIENTS_PER_GATEWAY;
+use crate::presence::{Presence, ReconnectStorm};
 
 const CLIENTS_PER_PHONE: u64 = CLIENTS_PER_GATEWAY / PHONES as u64;
 /// The number of places in a queue that may also hold abandoned logins.
@@ -28,12 +27,25 @@ const SIGN_SCALE: f64 = 0.66;
 pub(super) fn draw(history: &History<Presence>, at: Micros, canvas: Canvas) -> Scene {
     let storm = Storm::new(history, at);
     let layout = Layout::new(canvas);
-    let mut scene = Scene::new(canvas, storm.description());
+    let explanation = storm.explain();
+    let callout = explanation.callout.unwrap_or_default();
+    let description = format!(
+        "{} Gateway D has crashed. The queue holds {} logins, of which {} are abandoned. {callout}",
+        explanation.headline,
+        format_thousands(storm.counts.queued()),
+        format_thousands(storm.abandoned())
+    );
+
+    let mut scene = Scene::new(canvas, description);
     let mut painter = Painter { scene: &mut scene, layout, storm: &storm };
 
     painter.crashed_gateway();
     painter.delayed_clients();
     painter.queue();
+    if let Some(recovered_at) = storm.recovered_at {
+        painter.past_delays(history.last().storm());
+        painter.past_queue(history.last().storm(), recovered_at);
+    }
     painter.survivors();
     painter.online_clients();
     if storm.abandoned() > 0 {
@@ -43,7 +55,7 @@ pub(super) fn draw(history: &History<Presence>, at: Micros, canvas: Canvas) -> S
         painter.contacts();
     }
 
-    scene.add("reason", Callout::new(&storm.reason(), layout.callout, canvas.pick(290.0, 620.0)));
+    scene.add("callout", Callout::new(&callout, layout.callout, canvas.pick(290.0, 620.0)));
     scene
 }
 
@@ -71,7 +83,10 @@ impl Painter<'_> {
 
         let anchor = self.beside(crashed).offset(0.0, -self.layout.line_height() / 2.0);
         self.label("D/name", "Gateway D crashed", anchor, Align::Start, Tone::Ink);
-        let effect = "Its clients must log in again";
+        let effect = match self.storm.recovered_at {
+            Some(_) => "Its clients tried again after waiting:",
+            None => "Its clients must log in again",
+        };
         self.label("D/effect", effect, self.next_line(anchor), Align::Start, CLIENT);
 
         let entrance = Point::new(crashed.center().x, queue.top - ARROW_GAP);
@@ -104,12 +119,19 @@ impl Painter<'_> {
     fn queue(&mut self) {
         let Layout { queue, logins, .. } = self.layout;
         self.scene.add("queue", Group { bounds: queue, tone: Tone::Gray });
+        let title = if self.storm.recovered_at.is_some() {
+            "Login queue, now empty"
+        } else {
+            "Login queue"
+        };
         let name = queue.below(self.layout.text_size());
-        self.label("queue/name", "Login queue", name, Align::Middle, Tone::Ink);
+        self.label("queue/name", title, name, Align::Middle, Tone::Ink);
 
         if self.storm.recovered_at.is_some() {
-            let text = format!("Empty (peaked at {})", format_thousands(self.storm.peak_queue));
-            return self.label("queue/peak", text, queue.center(), Align::Middle, Tone::Gray);
+            let text =
+                format!("Length over time: peak {}", format_thousands(self.storm.peak_queue));
+            let anchor = self.under_logins(queue.center().x);
+            return self.label("queue/peak", text, anchor, Align::Middle, Tone::Gray);
         }
 
         for (place, index) in (self.online_phones()..self.started_phones()).enumerate() {
@@ -123,6 +145,34 @@ impl Painter<'_> {
             (logins.right, Align::End)
         };
         self.label("queue/waiting", text, self.under_logins(x), align, CLIENT);
+    }
+
+    /// Draws how long the middle client of each phone waited before its first attempt.
+    fn past_delays(&mut self, course: &ReconnectStorm) {
+        for index in 0..PHONES {
+            let client = CLIENTS_PER_PHONE * index as u64 + CLIENTS_PER_PHONE / 2;
+            let Some(delay) = course.first_time_when(|stats| stats.first_attempts > client) else {
+                continue;
+            };
+
+            let key = format!("delay/{index}");
+            let bounds = self.layout.past_delay(index);
+            let anchor = bounds.right_center().offset(ARROW_GAP, 0.0);
+            self.scene.add(&key, Actor::new(Icon::Phone, bounds, CLIENT));
+            self.label(&format!("{key}/time"), seconds(delay), anchor, Align::Start, CLIENT);
+        }
+    }
+
+    /// Charts the queue's length from the crash until `end`, against the size of the whole crowd.
+    fn past_queue(&mut self, course: &ReconnectStorm, end: Micros) {
+        const SAMPLES: u64 = 60;
+
+        let longest = self.storm.peak_queue.max(CLIENTS_PER_GATEWAY) as f64;
+        let times = (0..=SAMPLES).map(|index| Micros(end.0 * index / SAMPLES));
+        let points = times
+            .map(|at| (at.progress(Micros::ZERO, end), course.at(at).queued() as f64 / longest));
+        let trend = Trend { bounds: self.layout.logins, points: points.collect(), tone: CLIENT };
+        self.scene.add("queue/length", trend);
     }
 
     fn survivors(&mut self) {
