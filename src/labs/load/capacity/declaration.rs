@@ -30,7 +30,7 @@ pub static LAB: Lab = Lab {
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("shortener", "URL shortener").prompt(
         "Writes use a twelfth of one machine, but storage needs twelve machines. Reduce the \
-         users until everything fits on one.",
+         users until each load fits on one.",
     ),
     Scenario::new("instagram", "Instagram").run("design=instagram;peak=1").prompt(
         "One celebrity post needs more machines than all other posts combined. See whether \

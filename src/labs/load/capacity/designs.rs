@@ -54,11 +54,12 @@ impl Assumptions<'_> {
 
     /// Scales an average to its peak and sets the capacity per machine.
     fn at_peak(&self, average: Estimate, per_machine: Quantity) -> Estimate {
-        let peak = match self.config.get(params::PEAK) {
+        let peak_ratio = self.config.get(params::PEAK);
+        let peak = match peak_ratio {
             1 => average,
             _ => average.times(self.amount(params::PEAK, 1.0, Plain(" at peak"))),
         };
-        peak.with_capacity(per_machine)
+        Estimate { peak_ratio, ..peak.with_capacity(per_machine) }
     }
 
     /// Returns the requests per second that one machine can handle.

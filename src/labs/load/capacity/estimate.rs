@@ -79,6 +79,8 @@ pub struct Estimate {
     pub per_machine: Option<Quantity>,
     /// Whether this belongs to the costlier of two alternatives, which the design doesn't use.
     pub is_rejected: bool,
+    /// The peak-to-average ratio that the formula applies, or 1 if it applies none.
+    pub peak_ratio: u32,
 }
 
 impl Estimate {
@@ -92,6 +94,7 @@ impl Estimate {
             result: first,
             per_machine: None,
             is_rejected: false,
+            peak_ratio: 1,
         }
     }
 
@@ -228,4 +231,12 @@ fn format_significant(value: f64) -> String {
 
     let text = format!("{value:.decimals$}");
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
+/// Formats an amount of traffic, saying what it counts.
+pub fn rate(traffic: Quantity) -> String {
+    match traffic {
+        Quantity(count, QuantityUnit::Plain(_)) => format!("{} requests/s", format_number(count)),
+        _ => traffic.to_string(),
+    }
 }

@@ -1,8 +1,20 @@
 //! Tests quantity formatting and properties that hold for any assumptions.
 
 use super::estimate::{Quantity, QuantityUnit};
-use super::{LAB, designs};
-use hb_sim::{Random, Run};
+use super::invariants::SURVIVES_ZONE_OUTAGE;
+use super::{Capacity, LAB, designs};
+use hb_sim::{InvariantStatus, Random, Run};
+
+hb_test_support::lab_helpers!(Capacity);
+
+#[test]
+fn only_a_provisioned_fleet_is_judged() {
+    let status = |link| invariant_status(link, SURVIVES_ZONE_OUTAGE);
+
+    assert_eq!(status("servers-per-zone=0"), InvariantStatus::NotApplicable);
+    assert_eq!(status("servers-per-zone=2"), InvariantStatus::Violated);
+    assert_eq!(status("servers-per-zone=3"), InvariantStatus::Holds);
+}
 
 #[test]
 fn formats_quantities_in_suitable_units() {

@@ -5,15 +5,11 @@ use std::sync::Arc;
 use super::Metric;
 use super::declaration::LAB;
 use super::designs::{self, Audience};
-use super::estimate::{Estimate, Quantity, Role, format_number};
+use super::estimate::{Estimate, Quantity, Role};
+use super::invariants::INVARIANTS;
+use super::outcome::Outcome;
 use super::params;
-use hb_sim::{
-    Config, EventClass, History, Lab, Micros, Property, Queue, Violation, World, join_names,
-    violated,
-};
-
-/// The ID of the invariant that the fleet survives a zone outage.
-const SURVIVES_ZONE_OUTAGE: &str = "bears-the-peak";
+use hb_sim::{Config, EventClass, Explanation, History, Lab, Micros, Property, Queue, World};
 
 /// The simulation state of the `capacity` lab. Its events are indices into the list of estimates.
 #[derive(Clone, Debug)]
@@ -77,55 +73,20 @@ impl Capacity {
         find_result(&self.estimates, Role::ZoneDown)
     }
 
-    fn is_finished(&self) -> bool {
-        self.queue.count() == 0
+    /// Returns the first load, while no other is computed. It's always a rate.
+    pub(super) fn only_load(&self) -> Option<&Estimate> {
+        let mut loads = self.computed().iter().filter(|estimate| estimate.per_machine.is_some());
+        let first = loads.next()?;
+        (loads.next().is_none() && !first.is_rejected).then_some(first)
     }
 
-    /// Compares the two fan-out strategies, if the design has them.
-    fn describe_fan_out(&self) -> Option<String> {
-        let write = find_result(&self.estimates, Role::FanOutOnWrite)?.value();
-        let read = find_result(&self.estimates, Role::FanOutOnRead)?.value();
-        let read_ratio = format_number(read / write);
-        let write_ratio = format_number(write / read);
-
-        // Comparing the rounded ratios avoids saying that one is “1× cheaper.”
-        Some(if read_ratio == write_ratio {
-            "Both fan-outs cost the same. ".to_owned()
-        } else if write < read {
-            format!("Fan-out on write is {read_ratio}× cheaper. ")
-        } else {
-            format!("Fan-out on read is {write_ratio}× cheaper. ")
-        })
-    }
-
-    /// Describes the fleet's utilization, if one is provisioned.
-    fn describe_fleet_load(&self) -> Option<String> {
-        let normal = find_result(&self.estimates, Role::AllZones)?;
-        let degraded = self.failover_load()?;
-
-        let suffix = if is_overloaded(degraded) { ": overloaded" } else { "" };
-        Some(format!(
-            "Load is {normal} of server capacity, or {degraded} with one zone down{suffix}."
-        ))
-    }
-
-    /// Describes the bottleneck and which estimates fit on one machine.
-    fn describe_bottleneck(&self) -> Option<String> {
-        let bottleneck = self.bottleneck()?;
-        if bottleneck.machines()? == 1 {
-            return Some("Everything fits on one machine.".to_owned());
-        }
-
-        let small = self.sizing_estimates().filter(|estimate| estimate.machines() == Some(1));
-        let small: Vec<_> = small.map(|estimate| format!("“{}”", estimate.name)).collect();
-        let rest = if small.is_empty() {
-            String::new()
-        } else {
-            format!(" One is enough for {}.", join_names(&small))
-        };
-
-        let machines = bottleneck.format_machines()?;
-        Some(format!("“{}” is the bottleneck: {machines}.{rest}", bottleneck.name))
+    /// Returns the traffic that the zones still up can handle, once their load is computed.
+    pub(super) fn fleet_capacity(&self) -> Option<Quantity> {
+        let utilization = self
+            .computed_result(Role::ZoneDown)
+            .or_else(|| self.computed_result(Role::AllZones))?;
+        let traffic = self.sizing_estimates().next()?.result;
+        Some(traffic.with_value(traffic.value() / utilization.value()))
     }
 }
 
@@ -199,29 +160,12 @@ impl World for Capacity {
         self.estimates.get(*index).map(describe_estimate).unwrap_or_default()
     }
 
-    fn outcome(&self) -> Option<String> {
-        if !self.is_finished() {
-            return Some(
-                "The estimate isn’t finished yet. What will need the most machines?".to_owned(),
-            );
-        }
-
-        self.describe_fleet_load().or_else(|| {
-            let fan_out = self.describe_fan_out().unwrap_or_default();
-            let bottleneck = self.describe_bottleneck()?;
-            Some(format!("{fan_out}{bottleneck}"))
-        })
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain())
     }
 
     fn properties() -> &'static [Property<Self>] {
         INVARIANTS
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        match survives_zone_outage(&history.world_at(at)) {
-            Ok(()) => &[],
-            Err(_) => &[SURVIVES_ZONE_OUTAGE],
-        }
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
@@ -232,22 +176,5 @@ impl World for Capacity {
             Metric::SecondLoadMachines => world.sizing_estimates().nth(1)?.machines()? as f64,
             Metric::FailoverLoad => world.failover_load().map_or(0.0, |load| load.value() * 100.0),
         })
-    }
-}
-
-const INVARIANTS: &[Property<Capacity>] =
-    &[Property::new(SURVIVES_ZONE_OUTAGE, "Fleet survives a zone outage")
-        .description("The provisioned servers can handle peak load with one of three zones down.")
-        .check(survives_zone_outage)
-        .skip_reason(|world| {
-            world.failover_load().is_none().then_some("No servers are provisioned yet.")
-        })];
-
-fn survives_zone_outage(world: &Capacity) -> Result<(), Violation> {
-    match world.failover_load() {
-        Some(load) if world.is_finished() && is_overloaded(load) => {
-            violated(format!("load on the two remaining zones is {load} of capacity"))
-        }
-        _ => Ok(()),
     }
 }

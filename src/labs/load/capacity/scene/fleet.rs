@@ -3,7 +3,7 @@
 use hb_diagram::scene::{Align, Canvas, Group, Label, Link, Pill, Point, Rect, Route, Scene, Tone};
 
 use super::rack::{Machines, Rack};
-use super::{USERS, callout, crowd, rate, text_size};
+use super::{USERS, crowd, rate, text_size};
 use crate::capacity::Capacity;
 use crate::capacity::estimate::{Quantity, Role};
 use crate::capacity::world::is_overloaded;
@@ -43,16 +43,10 @@ pub(super) fn draw(scene: &mut Scene, canvas: Canvas, world: &Capacity, servers_
         scene.add(format!("{name}/traffic"), link);
     }
 
-    let Some(utilization) = utilization else { return };
-    let capacity = traffic.with_value(traffic.value() / utilization.value());
+    let Some((utilization, capacity)) = utilization.zip(world.fleet_capacity()) else { return };
     let excess = is_overloaded(utilization)
         .then_some(traffic.with_value(traffic.value() - capacity.value()));
     outcome(scene, canvas, zones_up, excess);
-
-    let zones = if outage.is_some() { "Two zones" } else { "Three zones" };
-    let verb = if excess.is_some() { "can handle only" } else { "can handle" };
-    let amounts = [rate(capacity), capacity.to_string()];
-    callout(scene, canvas, &amounts.map(|amount| format!("{zones} {verb} {amount}.")));
 }
 
 fn zone_bounds(canvas: Canvas, index: usize) -> Rect {

@@ -6,7 +6,7 @@ use hb_diagram::scene::{
 use hb_sim::prose::format_thousands;
 
 use super::rack::{Machines, Rack};
-use super::{USERS, audience, callout, crowd, machine_count};
+use super::{USERS, audience, crowd, machine_count};
 use crate::capacity::Capacity;
 use crate::capacity::estimate::Estimate;
 use crate::capacity::world::largest;
@@ -20,7 +20,7 @@ const MIN_PLACES: u64 = 12;
 /// The users, on the wide canvas.
 const CROWD: Rect = Rect::new(12.0, 130.0, 120.0, 120.0);
 
-/// Adds a box for each load, and a callout about the largest so far.
+/// Adds a box for each load.
 pub(super) fn draw(scene: &mut Scene, canvas: Canvas, world: &Capacity) {
     if canvas == Canvas::Wide {
         crowd(scene, CROWD, 3, 3);
@@ -55,34 +55,6 @@ pub(super) fn draw(scene: &mut Scene, canvas: Canvas, world: &Capacity) {
         } else {
             pool.question(scene);
         }
-    }
-
-    if let Some(load) = largest {
-        callout(scene, canvas, &explanations(load, world.is_sized()));
-    }
-}
-
-/// Returns what the callout can say about the largest load so far, longest first.
-fn explanations(load: &Estimate, is_sized: bool) -> Vec<String> {
-    let Some((per_machine, needed)) = load.per_machine.zip(load.format_machines()) else {
-        return Vec::new();
-    };
-    let result = load.result;
-
-    if !is_sized {
-        vec![
-            format!("One machine handles {per_machine}, so {result} takes {needed}."),
-            format!("One machine handles {per_machine}."),
-        ]
-    } else if load.machines() == Some(1) {
-        vec!["Every load fits on one machine.".to_owned()]
-    } else {
-        let name = load.name;
-        vec![
-            format!("The bottleneck is “{name}”: {result}, at {per_machine} per machine."),
-            format!("The bottleneck: {result}, at {per_machine} per machine."),
-            format!("The bottleneck is “{name}.”"),
-        ]
     }
 }
 
@@ -140,12 +112,13 @@ impl Pool<'_> {
         }
     }
 
-    /// Adds the load's name, followed by `detail` if there is room.
-    fn title(&self, scene: &mut Scene, detail: &str) {
+    /// Adds the load's name, followed by the first of `details` that there is room for.
+    fn title(&self, scene: &mut Scene, details: &[&str]) {
         let name = self.estimate.name;
         let tone = if self.estimate.is_rejected { Tone::Gray } else { Tone::Ink };
         let label = |text| Label::new(text, self.heading().left_center(), tone).align(Align::Start);
-        let wordings = [format!("{name}: {detail}"), name.to_owned()];
+        let wordings =
+            details.iter().map(|detail| format!("{name}: {detail}")).chain([name.to_owned()]);
         scene.add_first_that_fits(format!("{}/title", self.key), wordings.map(label));
     }
 
@@ -167,7 +140,7 @@ impl Pool<'_> {
         let unknown = Rect::around(floor.left_center().offset(size / 2.0, 0.0), size, size);
         scene.add(format!("{}/unknown", self.key), Cell::new("?", unknown, Tone::Gray).dashed());
 
-        self.title(scene, &self.estimate.formula);
+        self.title(scene, &[&self.estimate.formula]);
         self.note(
             scene,
             unknown.right,
@@ -191,9 +164,19 @@ impl Pool<'_> {
         let label = Label::new(machine_count(count), self.heading().right_center(), *tone);
         scene.add(format!("{key}/count"), label.size(canvas.pick(13.0, 16.0)).align(Align::End));
         if estimate.is_rejected {
-            return self.title(scene, "not used");
+            return self.title(scene, &["not used"]);
         }
-        self.title(scene, &estimate.result.to_string());
+
+        let result = estimate.result.to_string();
+        match estimate.peak_ratio {
+            1 => self.title(scene, &[&result]),
+            ratio => {
+                let average =
+                    estimate.result.with_value(estimate.result.value() / f64::from(ratio));
+                let long = format!("{average} × {ratio} at peak = {result}");
+                self.title(scene, &[&long, &format!("{result} at {ratio}× peak"), &result]);
+            }
+        }
 
         let right = floor.left + rack.width(count);
         if count == 1 {

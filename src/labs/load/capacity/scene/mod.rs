@@ -15,7 +15,8 @@ use hb_sim::prose::format_thousands;
 use hb_sim::{History, Micros};
 
 use super::Capacity;
-use super::estimate::{Estimate, Quantity, QuantityUnit, Role, format_number};
+use super::estimate::{Estimate, Role, format_number, rate};
+use super::outcome::Outcome;
 use super::world::{describe_estimate, largest};
 
 const UNKNOWN: &str = "–";
@@ -25,7 +26,9 @@ const USERS: Tone = Tone::Purple;
 /// Draws the estimates that are computed by `at`.
 pub fn draw(history: &History<Capacity>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.world_at(at.min(history.end()));
-    let mut sentences = vec![format!("The service has {}.", world.audience())];
+    let explanation = Outcome::at(history, at).explain();
+    let mut sentences =
+        vec![explanation.headline, format!("The service has {}.", world.audience())];
     sentences.extend(world.computed().iter().map(describe_estimate));
     let mut scene = Scene::new(canvas, sentences.join(" "));
 
@@ -33,10 +36,14 @@ pub fn draw(history: &History<Capacity>, at: Micros, canvas: Canvas) -> Scene {
         && world.is_sized()
     {
         fleet::draw(&mut scene, canvas, &world, servers_per_zone);
-    } else if let Some(load) = only_load(&world) {
+    } else if let Some(load) = world.only_load() {
         traffic::draw(&mut scene, canvas, &world, load);
     } else {
         loads::draw(&mut scene, canvas, &world);
+    }
+
+    if let Some(text) = explanation.callout {
+        scene.add_first_that_fits("callout", [callout(&text, canvas, &world)]);
     }
     scene
 }
@@ -55,7 +62,7 @@ pub fn stats(history: &History<Capacity>, at: Micros) -> Vec<Stat> {
         ];
     }
 
-    if let Some(load) = only_load(&world)
+    if let Some(load) = world.only_load()
         && let Some(capacity) = load.per_machine
     {
         return vec![
@@ -67,27 +74,12 @@ pub fn stats(history: &History<Capacity>, at: Micros) -> Vec<Stat> {
     let needed = world.computed().iter().filter(|estimate| !estimate.is_rejected);
     let total: u64 = needed.filter_map(Estimate::machines).sum();
     let total = if total == 0 { UNKNOWN.to_owned() } else { format_thousands(total) };
-    let bottleneck = largest(world.computed()).filter(|_| world.is_sized());
+    let bottleneck =
+        largest(world.computed()).filter(|load| world.is_sized() && load.machines() > Some(1));
     vec![
         Stat::new("Total machines", total, Tone::Ink),
         Stat::new("Bottleneck", bottleneck.map_or(UNKNOWN, |load| load.name), loads::BOTTLENECK),
     ]
-}
-
-/// Returns the first load, while no other is computed. It's always a rate.
-fn only_load(world: &Capacity) -> Option<&Estimate> {
-    let mut loads = world.computed().iter().filter(|estimate| estimate.per_machine.is_some());
-    let first = loads.next()?;
-    let second = loads.next();
-    (second.is_none() && !first.is_rejected).then_some(first)
-}
-
-/// Formats an amount of traffic, saying what it counts.
-fn rate(traffic: Quantity) -> String {
-    match traffic {
-        Quantity(count, QuantityUnit::Plain(_)) => format!("{} requests/s", format_number(count)),
-        _ => traffic.to_string(),
-    }
 }
 
 fn machine_count(count: u64) -> String {
@@ -120,11 +112,12 @@ fn crowd(scene: &mut Scene, bounds: Rect, columns: usize, rows: usize) {
     }
 }
 
-/// Adds the first of `wordings` that fits on one line at the bottom.
-fn callout(scene: &mut Scene, canvas: Canvas, wordings: &[String]) {
-    let bounds = canvas.bounds();
-    let center = Point::new(bounds.center().x, bounds.bottom - 22.0);
-    let callouts = wordings.iter().map(|text| Callout::new(text, center, f64::INFINITY));
-    let callouts = callouts.filter(|callout| callout.bounds().width() <= bounds.width() - 8.0);
-    scene.add_first_that_fits("callout", callouts);
+/// Places the callout at the bottom. Only the first load's picture has room for several lines.
+fn callout(text: &str, canvas: Canvas, world: &Capacity) -> Callout {
+    if world.only_load().is_some() {
+        let center = canvas.bounds().below(-canvas.pick(44.0, 50.0));
+        Callout::new(text, center, canvas.pick(290.0, 620.0))
+    } else {
+        Callout::new(text, canvas.bounds().below(-22.0), f64::INFINITY)
+    }
 }

@@ -37,7 +37,13 @@ fn storage_needs_the_most_machines() {
     let scene = scene_at("scenario=shortener", Micros::END);
     assert_eq!(scene.text_of("load/1/note").unwrap(), "8% of one");
     assert_eq!(scene.text_of("load/2/count").unwrap(), "12 machines");
-    assert!(scene.text_of("callout").unwrap().starts_with("The bottleneck is “Storage”"));
+    assert!(scene.text_of("callout").unwrap().starts_with("Bottleneck: 20 TB"));
+}
+
+#[test]
+fn a_peak_rate_shows_its_factor() {
+    let title = scene_at("scenario=shortener", Micros::END).text_of("load/0/title").unwrap();
+    assert_eq!(title, "Redirects: 4,167/s × 5 at peak = 20,833/s");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The first step of an estimate: the users, their traffic, and the machines that it fills.
 
-use hb_diagram::scene::{Callout, Canvas, Dot, Label, Link, Point, Rect, Route, Scene, Tone};
+use hb_diagram::scene::{Canvas, Dot, Label, Link, Point, Rect, Route, Scene, Tone};
 use hb_sim::prose::format_thousands;
 
 use super::rack::{Machines, Rack};
@@ -45,12 +45,4 @@ pub(super) fn draw(scene: &mut Scene, canvas: Canvas, world: &Capacity, load: &E
         let center = route.point_at(0.9 * (index as f64 + 0.5) / requests as f64);
         scene.add(format!("request/{index}"), Dot::new(center, 0.4 * size, USERS));
     }
-
-    let fit = match machines.count {
-        1 => "fits on one machine".to_owned(),
-        count => format!("takes {}", machine_count(count)),
-    };
-    let text = format!("{} = {}, which {fit}.", load.formula, load.result);
-    let center = canvas.bounds().below(-canvas.pick(44.0, 50.0));
-    scene.add("callout", Callout::new(&text, center, canvas.pick(290.0, 620.0)));
 }
