@@ -18,6 +18,13 @@ pub struct Row {
     pub expected: Option<i64>,
 }
 
+impl Row {
+    /// Returns whether it shows what the batch computation gives.
+    pub fn is_correct(&self) -> bool {
+        self.shown == self.expected
+    }
+}
+
 /// Returns the dashboard's rows, ordered by window.
 pub fn rows(params: &Params, scores: &[Score], panes: &[Pane]) -> Vec<Row> {
     let sums = batch_sums(params, scores);

@@ -6,11 +6,16 @@
 
 mod dashboard;
 mod declaration;
+mod explanation;
+mod invariants;
 mod moment;
 mod narration;
 mod operator;
+mod outcome;
 mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 mod scores;
 #[cfg(test)]
 mod tests;

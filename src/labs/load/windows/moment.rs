@@ -2,12 +2,12 @@
 
 use hb_sim::Micros;
 
-use crate::windows::dashboard::Row;
-use crate::windows::operator::FINAL_WATERMARK;
-use crate::windows::params::{SECOND, WindowKind};
-use crate::windows::scores::START_TIME;
-use crate::windows::world::Assignment;
-use crate::windows::{Disposition, Score, Span, Windows};
+use super::dashboard::Row;
+use super::operator::{FINAL_WATERMARK, Phase};
+use super::params::{SECOND, WindowKind};
+use super::scores::START_TIME;
+use super::world::Assignment;
+use super::{Disposition, Score, Span, Windows};
 
 /// How long before its arrival a score is drawn leaving its phone, in seconds.
 const TRAVEL_TIME: i64 = 12;
@@ -20,17 +20,6 @@ pub(super) struct Moment<'a> {
     /// The watermark, unless nothing has set it yet.
     pub watermark: Option<i64>,
     pub rows: Vec<Row>,
-}
-
-/// What a window does with a new score.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Phase {
-    /// It counts the score.
-    Open,
-    /// It has closed, but counts the score and sends a correction.
-    Retained,
-    /// It drops the score.
-    Expired,
 }
 
 /// The one score that the scene follows.
@@ -50,13 +39,7 @@ impl<'a> Moment<'a> {
     }
 
     pub fn phase(&self, window: Span) -> Phase {
-        match self.watermark {
-            Some(time) if time >= window.to + self.world.params().allowed_lateness => {
-                Phase::Expired
-            }
-            Some(time) if time >= window.to => Phase::Retained,
-            _ => Phase::Open,
-        }
+        self.world.operator().phase(self.world.params(), window)
     }
 
     /// Returns the windows in order. Sessions exist only once they have a score, and the other
@@ -111,11 +94,12 @@ impl<'a> Moment<'a> {
 
     /// Returns the scores that a window has counted, in order of arrival.
     pub fn scores_in(&self, window: Span) -> Vec<Score> {
-        let counted = self.world.assignments().iter().filter(|assignment| {
-            let is_inside = window.union(assignment.span) == window;
-            is_inside && assignment.disposition != Disposition::Dropped
-        });
-        counted.map(|assignment| assignment.score).collect()
+        let mut windows = self.world.operator().windows.iter();
+        let found = windows.find(|other| other.span == window);
+
+        let mut scores = found.map(|window| window.scores.clone()).unwrap_or_default();
+        scores.sort_by_key(|score| (score.processing_time, score.index));
+        scores
     }
 
     /// Returns a window's row on the dashboard, once one of its scores has arrived.

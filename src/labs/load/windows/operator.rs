@@ -50,6 +50,17 @@ pub enum Disposition {
     Dropped,
 }
 
+/// What a window does with a new score.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Phase {
+    /// It counts the score.
+    Open,
+    /// It has closed, but counts the score and sends a correction.
+    Retained,
+    /// It drops the score.
+    Expired,
+}
+
 /// A current or past window.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Window {
@@ -61,6 +72,8 @@ pub struct Window {
     pub merged_at: Option<i64>,
     /// The total points in the window.
     pub sum: i64,
+    /// The scores that it has counted.
+    pub scores: Vec<Score>,
     /// The points not yet emitted.
     unemitted: i64,
     /// When the early trigger fires.
@@ -74,6 +87,7 @@ impl Window {
     /// Takes over the points, the early trigger, and the panes of `part`, which ends at `now`.
     fn absorb(&mut self, part: &mut Self, now: i64) {
         self.sum += part.sum;
+        self.scores.append(&mut part.scores);
         self.unemitted += part.unemitted;
         self.previous_panes.append(&mut part.previous_panes);
         if part.early_trigger_at.is_some() {
@@ -106,6 +120,15 @@ impl Operator {
         step.map(|(at, _)| *at)
     }
 
+    /// Returns what a window with these bounds would do with a score now.
+    pub(super) fn phase(&self, params: &Params, window: Span) -> Phase {
+        match self.watermark() {
+            time if time >= window.to + params.allowed_lateness => Phase::Expired,
+            time if time >= window.to => Phase::Retained,
+            _ => Phase::Open,
+        }
+    }
+
     /// Adds a score to its assigned window `assigned`. Returns the window after merging and how the
     /// score was handled.
     pub fn process(
@@ -124,7 +147,8 @@ impl Operator {
 
         let parts = self.windows.iter().filter(|window| should_merge(window));
         let span = parts.fold(assigned, |span, part| span.union(part.span));
-        if span.to <= expiry_threshold {
+        let phase = self.phase(params, span);
+        if phase == Phase::Expired {
             return (span, Disposition::Dropped);
         }
 
@@ -133,6 +157,7 @@ impl Operator {
             opened_at: now,
             merged_at: None,
             sum: score.points,
+            scores: vec![score],
             unemitted: score.points,
             early_trigger_at: Some(now + EARLY_TRIGGER_DELAY),
             previous_panes: Vec::new(),
@@ -143,7 +168,7 @@ impl Operator {
         self.windows.retain(|window| window.span != span);
         self.windows.push(merged);
 
-        if span.to > self.watermark() {
+        if phase == Phase::Open {
             return (span, Disposition::OnTime);
         }
         self.fire(params, now, Timing::Late, |window| window.span == span);

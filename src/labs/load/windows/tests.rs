@@ -1,14 +1,15 @@
 //! Tests the runs from the queues chapter, and properties of every run.
 
+use super::invariants::{ALL_COUNT, ENDS_RIGHT};
 use super::params::{AccumulationMode, WatermarkSource, WindowKind};
 use super::{LAB, Windows, params, scores};
-use hb_sim::{History, Random, Run, World};
+use hb_sim::{History, Random, Run};
 
 hb_test_support::lab_helpers!(Windows);
 
 /// Asserts that the run's summary contains `expected`.
 fn check(link: &str, expected: &str) {
-    let outcome = simulate(link).last().outcome().unwrap();
+    let outcome = explanation_of(&format!("{link};at=end")).headline;
     assert!(outcome.contains(expected), "{link}: {outcome}");
 }
 
@@ -37,7 +38,7 @@ fn no_watermark_delay_is_both_early_and_correct() {
     check("watermark-delay=275s", "The 9 arrived too late");
     check(
         "watermark-delay=280s",
-        "14, 18, 4, 12, which is correct. Waiting for the 9 delays the first sum until 12:08:39.",
+        "14, 18, 4, 12, which is correct. The 9 counts, but the first sum waits until 12:08:39.",
     );
     check("scenario=later-event", "The 9 arrived too late");
 }
@@ -137,4 +138,10 @@ fn retractions_are_correct_unless_window_expires() {
             assert_eq!(world.is_correct(), none_dropped, "{params:?}");
         }
     }
+}
+
+#[test]
+fn each_invariant_can_be_violated() {
+    assert_eq!(violations("scenario=late"), [ALL_COUNT, ENDS_RIGHT]);
+    assert_eq!(violations("scenario=double-count"), [ENDS_RIGHT]);
 }

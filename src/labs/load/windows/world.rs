@@ -4,13 +4,14 @@ use serde::Serialize;
 
 use super::dashboard::{self, Row};
 use super::declaration::LAB;
+use super::invariants::INVARIANTS;
 use super::operator::{Disposition, EARLY_TRIGGER_DELAY, FINAL_WATERMARK, Operator, Pane};
+use super::outcome::Outcome;
 use super::params::{self, Params, SECOND, WatermarkSource};
 use super::scores::{END_TIME, HEURISTIC_WATERMARK, START_TIME, Score, Span};
 use super::{Metric, narration};
 use hb_sim::{
-    Config, EventClass, History, Importance, Lab, Micros, Property, Queue, Violation, World,
-    violated,
+    Config, EventClass, Explanation, History, Importance, Lab, Micros, Property, Queue, World,
 };
 
 /// The simulation state of the `windows` lab.
@@ -120,7 +121,7 @@ impl Windows {
 
     /// Returns whether the dashboard shows every correct sum and nothing else.
     pub fn is_correct(&self) -> bool {
-        self.rows().iter().all(|row| row.shown == row.expected)
+        self.rows().iter().all(Row::is_correct)
     }
 
     /// Schedules `cause` for processing time `at`, in seconds after 12:00.
@@ -243,21 +244,12 @@ impl World for Windows {
         }
     }
 
-    fn outcome(&self) -> Option<String> {
-        Some(narration::outcome(self))
+    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
+        Some(Outcome::at(history, at).explain())
     }
 
     fn properties() -> &'static [Property<Self>] {
         INVARIANTS
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        let world = history.world_at(at);
-        match (no_scores_dropped(&world), final_results_correct(&world)) {
-            (Err(_), _) => &["all-count"],
-            (_, Err(_)) => &["ends-right"],
-            _ => &[],
-        }
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
@@ -272,32 +264,4 @@ impl World for Windows {
             Metric::FirstResultTime => world.operator.panes.first()?.at as f64,
         })
     }
-}
-
-const INVARIANTS: &[Property<Windows>] = &[
-    Property::new("all-count", "Every score counts")
-        .description("No score arrives after its window has expired.")
-        .check(no_scores_dropped),
-    Property::new("ends-right", "Final results are correct")
-        .description(
-            "When the stream ends, the dashboard matches a batch computation over all scores.",
-        )
-        .check(final_results_correct),
-];
-
-fn no_scores_dropped(world: &Windows) -> Result<(), Violation> {
-    let mut assignments = world.assignments.iter();
-    match assignments.find(|assignment| assignment.disposition == Disposition::Dropped) {
-        Some(Assignment { score, span, .. }) => {
-            violated(format!("the {} arrives too late for {}", score.points, span.name()))
-        }
-        None => Ok(()),
-    }
-}
-
-fn final_results_correct(world: &Windows) -> Result<(), Violation> {
-    if world.has_ended() && !world.is_correct() {
-        return violated(narration::describe_dashboard(world));
-    }
-    Ok(())
 }

@@ -15,7 +15,9 @@ use hb_diagram::scene::{
 use hb_sim::{History, Micros};
 
 use self::layout::{Layout, TAPER};
-use super::moment::{Focus, Moment, Phase};
+use super::moment::{Focus, Moment};
+use super::operator::Phase;
+use super::outcome::Outcome;
 use super::params::WindowKind;
 use super::scores::{format_hm, format_hms};
 use super::{Disposition, Span, Windows};
@@ -42,8 +44,9 @@ pub fn draw(history: &History<Windows>, at: Micros, canvas: Canvas) -> Scene {
         columns.clone_from(&windows);
     }
 
+    let explanation = Outcome::of(&moment).explain();
     let mut painter = Painter {
-        scene: Scene::new(canvas, wording::description(&moment)),
+        scene: Scene::new(canvas, wording::description(&moment, explanation.headline)),
         layout: Layout { canvas, params: *world.params(), end },
         moment: &moment,
         windows: &windows,
@@ -55,7 +58,7 @@ pub fn draw(history: &History<Windows>, at: Micros, canvas: Canvas) -> Scene {
     }
     painter.dashboard(&columns);
     if let Some(focus) = painter.focus {
-        painter.phone(focus);
+        painter.phone(focus, explanation.callout.as_deref());
         painter.delivery(focus);
     }
     painter.watermark();
@@ -147,7 +150,7 @@ impl Painter<'_> {
     }
 
     /// Draws the phone that a score comes from, with the callout on its roomier side.
-    fn phone(&mut self, focus: Focus) {
+    fn phone(&mut self, focus: Focus, callout: Option<&str>) {
         let canvas = self.layout.canvas;
         let bounds = self.layout.phone(self.opening(focus).x);
         let tone = tone_of(focus);
@@ -164,13 +167,14 @@ impl Painter<'_> {
         self.scene.add(format!("{key}/points"), points.size(canvas.pick(20.0, 28.0)));
         self.scene.add(format!("{key}/time"), time);
 
+        let Some(text) = callout else { return };
         let gap = canvas.pick(10.0, 24.0);
         let room_left = bounds.left - self.layout.band().left;
         let room_right = self.layout.band().right - bounds.right;
         let side = if room_right >= room_left { 1.0 } else { -1.0 };
         let width = (room_left.max(room_right) - gap).min(260.0);
 
-        let callout = Callout::new(&wording::callout(self.moment, focus), bounds.center(), width);
+        let callout = Callout::new(text, bounds.center(), width);
         let distance = bounds.width().midpoint(callout.bounds().width()) + gap;
         let callout = callout.centered_on(bounds.center().offset(side * distance, 0.0));
         self.scene.add(

@@ -1,0 +1,43 @@
+//! The lab's invariants.
+
+use hb_sim::{Property, Violation, violated};
+
+use super::explanation::describe_dashboard;
+use super::world::Assignment;
+use super::{Disposition, Windows};
+
+/// The ID of the invariant that no score is dropped.
+pub(super) const ALL_COUNT: &str = "all-count";
+/// The ID of the invariant that the dashboard ends up correct.
+pub(super) const ENDS_RIGHT: &str = "ends-right";
+
+/// The invariants.
+pub(super) const INVARIANTS: &[Property<Windows>] = &[
+    Property::<Windows>::new(ALL_COUNT, "Every score counts")
+        .description("No score arrives after its window has expired.")
+        .check(no_scores_dropped)
+        .tested_when(|world| !world.assignments().is_empty(), "No score has arrived."),
+    Property::<Windows>::new(ENDS_RIGHT, "Final results are correct")
+        .description(
+            "When the stream ends, the dashboard matches a batch computation over all scores.",
+        )
+        .check_at_end(final_results_correct)
+        .tested_when(Windows::has_ended, "The stream hasn’t ended."),
+];
+
+fn no_scores_dropped(world: &Windows) -> Result<(), Violation> {
+    let mut assignments = world.assignments().iter();
+    match assignments.find(|assignment| assignment.disposition == Disposition::Dropped) {
+        Some(Assignment { score, span, .. }) => {
+            violated(format!("the {} arrives too late for {}", score.points, span.name()))
+        }
+        None => Ok(()),
+    }
+}
+
+fn final_results_correct(world: &Windows) -> Result<(), Violation> {
+    if !world.is_correct() {
+        return violated(describe_dashboard(&world.rows(), world.has_ended()));
+    }
+    Ok(())
+}
