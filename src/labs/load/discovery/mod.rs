@@ -4,6 +4,7 @@
 mod declaration;
 mod params;
 mod scene;
+mod shutdown;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

@@ -6,6 +6,7 @@ pub mod deliveries;
 mod invariants;
 mod params;
 mod scene;
+mod system;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "views")]

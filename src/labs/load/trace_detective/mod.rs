@@ -3,6 +3,7 @@
 //! An `Incident` becomes a design for the service simulator. The reader sees only its
 //! `Telemetry` until they submit a diagnosis.
 
+mod checkout;
 mod debrief;
 mod declaration;
 pub mod incident;

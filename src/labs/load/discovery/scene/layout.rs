@@ -3,7 +3,7 @@
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 
-use super::state::SHOWN;
+use crate::discovery::shutdown::SHOWN;
 
 /// An actor, and the list of instances beside it.
 #[derive(Clone, Copy)]

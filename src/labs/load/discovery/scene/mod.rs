@@ -2,7 +2,6 @@
 //! left it.
 
 mod layout;
-mod state;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -16,9 +15,9 @@ use hb_sim::prose::format_thousands;
 use hb_sim::{History, Micros, cast};
 
 use self::layout::{Holder, Layout};
-use self::state::{Client, LEAVING, State};
 use super::Discovery;
 use super::params::Retries;
+use super::shutdown::{Client, LEAVING, State};
 use super::world::CLIENTS;
 
 const REGISTRY: Tone = Tone::Purple;

@@ -3,8 +3,8 @@
 use hb_diagram::scene::Tone;
 use hb_sim::prose::format_thousands;
 
-use super::state::{LEAVING, State};
 use crate::discovery::params::Mode;
+use crate::discovery::shutdown::{LEAVING, State};
 use crate::discovery::world::CLIENTS;
 
 /// Names an instance, counting from s1.

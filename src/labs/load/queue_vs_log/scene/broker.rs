@@ -4,9 +4,9 @@ use hb_diagram::scene::{Align, Group, Label, Link, Point, Tone};
 
 use super::layout::{NOTE_RISE, Place};
 use super::message::Look;
-use super::state::{Activity, Partition};
 use super::{Painter, wording};
 use crate::queue_vs_log::Model;
+use crate::queue_vs_log::system::{Activity, Partition};
 
 impl Painter<'_> {
     /// Adds the broker of the system's model.

@@ -5,7 +5,6 @@ mod broker;
 mod layout;
 mod message;
 mod results;
-mod state;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -17,8 +16,8 @@ use hb_diagram::scene::{
 use hb_sim::{History, Micros};
 
 use self::layout::Layout;
-use self::state::{Activity, System};
 use super::QueueVsLog;
+use super::system::{Activity, System};
 use super::world::DURATION;
 
 /// The color of the workers.

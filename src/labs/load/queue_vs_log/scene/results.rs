@@ -4,9 +4,9 @@ use hb_diagram::scene::{Align, Group, Label, Link, Meter, Pill, Point, Rect, Rou
 
 use super::layout::{NOTE_RISE, Place};
 use super::message::Look;
-use super::state::{Fate, Receipt};
 use super::{MACHINE, Painter, wording};
 use crate::queue_vs_log::Model;
+use crate::queue_vs_log::system::{Fate, Receipt};
 
 /// A run with more rows or messages than these gets a progress bar instead of a list.
 const MAX_ROWS: usize = 2;

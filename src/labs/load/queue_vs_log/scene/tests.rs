@@ -4,8 +4,8 @@ use hb_service_sim::{Counter, Scope};
 use hb_sim::cast;
 use hb_test_support::assert_scene_fits_at_samples;
 
-use super::state::Fate;
 use super::*;
+use crate::queue_vs_log::system::Fate;
 use crate::queue_vs_log::world::BROKER_ID;
 use crate::queue_vs_log::{LAB, Model};
 

@@ -2,9 +2,9 @@
 
 use hb_diagram::scene::Tone;
 
-use super::state::{Activity, Fate, Partition, System};
 use crate::queue_vs_log::deliveries::Status;
 use crate::queue_vs_log::params::WORKER_NAMES;
+use crate::queue_vs_log::system::{Activity, Fate, Partition, System};
 use crate::queue_vs_log::{Model, Params};
 
 /// The IDs of the two orders in the queues chapter.

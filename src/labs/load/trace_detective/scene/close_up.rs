@@ -8,8 +8,8 @@ use hb_service_sim::Scope;
 use hb_service_views::format::{self, number, percent};
 
 use super::icons::icon;
-use super::state::Checkout;
 use super::wording;
+use crate::trace_detective::checkout::Checkout;
 use crate::trace_detective::incident::{INSTANCES, WINDOW, ZONES};
 use crate::trace_detective::params::{HEATMAP, METRICS, SPLIT, Suspect};
 use crate::trace_detective::{Incident, Investigation, Telemetry};

@@ -7,8 +7,8 @@ use hb_service_views::format::duration;
 use hb_sim::Micros;
 
 use super::icons::icon;
-use super::state::{Call, Checkout, Phase};
 use super::wording;
+use crate::trace_detective::checkout::{Call, Checkout, Phase};
 use crate::trace_detective::params::Suspect;
 
 const CUSTOMER: Rect = Rect::new(16.0, 10.0, 44.0, 44.0);

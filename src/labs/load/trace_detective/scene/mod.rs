@@ -6,7 +6,6 @@
 mod close_up;
 mod gap;
 mod icons;
-mod state;
 #[cfg(test)]
 mod tests;
 mod waterfall;
@@ -19,8 +18,8 @@ use hb_sim::{History, Micros};
 
 use self::close_up::CloseUp;
 use self::gap::Gap;
-use self::state::Checkout;
 use self::waterfall::Waterfall;
+use super::checkout::Checkout;
 use super::params::{HEATMAP, METRICS, PERCENTILE};
 use super::telemetry::latency;
 use super::world::{World, telemetry};

@@ -7,8 +7,8 @@ use hb_sim::Micros;
 
 use super::gap::{Gap, draw_queue};
 use super::icons::icon;
-use super::state::{Checkout, Phase, Row, Segment};
 use super::wording;
+use crate::trace_detective::checkout::{Checkout, Phase, Row, Segment};
 use crate::trace_detective::params::Suspect;
 
 /// The narrowest bar. Shorter work is widened to this, and a shorter wait is left out.

@@ -4,7 +4,7 @@ use hb_diagram::scene::{Canvas, Tone};
 use hb_service_views::format::duration;
 use hb_sim::capitalize;
 
-use super::state::{Checkout, Phase, Row, Segment};
+use crate::trace_detective::checkout::{Checkout, Phase, Row, Segment};
 use crate::trace_detective::params::Suspect;
 
 pub(super) const NO_TRACE: &str = "No checkout was traced.";

@@ -4,9 +4,9 @@ use hb_service_sim::{Ack, Change, FaultKind, Node};
 use hb_service_views::Recording;
 use hb_sim::Micros;
 
-use crate::queue_vs_log::deliveries::{Delivery, Progress, Status};
-use crate::queue_vs_log::world::WORKER_ID;
-use crate::queue_vs_log::{Model, Params};
+use super::deliveries::{Delivery, Progress, Status};
+use super::world::WORKER_ID;
+use super::{Model, Params};
 
 /// A queue, a log, or a topic, with its workers.
 pub(super) struct System<'a> {

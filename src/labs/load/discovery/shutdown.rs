@@ -8,9 +8,9 @@ use hb_service_sim::{FaultKind, Node, Scope, Span};
 use hb_service_views::Recording;
 use hb_sim::{Micros, cast};
 
-use crate::discovery::params::{Mode, Retries};
-use crate::discovery::world::{ATTEMPTS, CLIENTS, S3, START, STOCK, TIMEOUT};
-use crate::discovery::{Discovery, Params};
+use super::params::{Mode, Retries};
+use super::world::{ATTEMPTS, CLIENTS, S3, START, STOCK, TIMEOUT};
+use super::{Discovery, Params};
 
 /// The number of instances in the picture. The last is the one that leaves.
 pub(super) const SHOWN: usize = 3;
