@@ -39,12 +39,12 @@ fn a_longer_shutdown_delay_removes_the_last_losses() {
 fn moving_the_crash_moves_the_rebalance() {
     browser().run_test(|session| async move {
         lab::open_run(&session, "queue-vs-log", "models=log;crash=5s;at=end").await;
-        scene::wait_for_text(&session, "Ben took over at 48 s").await;
+        scene::wait_for_text(&session, "Worker B took over at 48 s").await;
         let slider = "document.querySelector('.lab-key-controls [data-parameter=crash]')";
         session.execute(&format!("{slider}.focus()")).await;
         session.press_key(Key::Right).await;
         lab::select_visualization(&session, "queue-vs-log", "partitions").await;
-        let moved = "document.querySelector('[data-view=partitions] svg')?.ariaLabel.includes('Ben from 51 s')";
-        session.wait_until("Ben takes over later", moved).await;
+        let moved = "document.querySelector('[data-view=partitions] svg')?.ariaLabel.includes('Worker B from 51 s')";
+        session.wait_until("Worker B takes over later", moved).await;
     });
 }

@@ -8,6 +8,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 pub static LAB: Lab = Lab {
     question: "A worker crashes mid-message. What happens to that message, and to the ones behind \
                it?",
+    version: 2,
     parameters: params::PARAMETERS,
     uses_seed: false,
     key_parameters: &[params::CRASH.id(), params::WORKERS.id()],
@@ -48,7 +49,7 @@ const SCENARIOS: &[Scenario] = &[
         ),
     Scenario::new("restart", "Restart after 14 s")
         .run("downtime=14s")
-        .prompt("Ana restarts at 18 s: see what each of the three systems has kept for her."),
+        .prompt("Worker A restarts at 18 s: see what each of the three systems has kept for it."),
     Scenario::new("replay", "Replay").run("crash=0;replay=70s").prompt(
         "At 70 s, you replay all messages: only the log still has them, and replaying repeats \
          their side effects.",
@@ -56,14 +57,14 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("scale-out", "Adding a worker")
         .run("models=both;crash=0;messages=24;orders=6;work=8s;join=20s")
         .prompt(
-            "Cleo joins at 20 s and speeds up the queue, but the log has no partition for her: \
+            "Worker C joins at 20 s and speeds up the queue, but the log has no partition for it: \
              raise the partition count.",
         ),
     Scenario::new("assignors", "Uneven partition assignment")
         .run("models=log;crash=0;messages=24;orders=6;work=6s;topics=2;partitions=3")
         .prompt(
-            "The range assignor gives Ana four partitions and Ben two: switch the assignor to \
-             round robin.",
+            "The range assignor gives Worker A four partitions and Worker B two: switch the \
+             assignor to round robin.",
         ),
     Scenario::new("sticky", "Sticky rebalance")
         .run(
@@ -71,12 +72,12 @@ const SCENARIOS: &[Scenario] = &[
              who=ben;crash=30s;session=10s",
         )
         .prompt(
-            "Open “Partition assignment.” After Ben crashes, only his partitions move: compare the \
-             other assignors.",
+            "Open “Partition assignment.” After Worker B crashes, only its partitions move: \
+             compare the other assignors.",
         ),
     Scenario::new("side-by-side", "Queue and log, after a crash").run("models=both;at=26s").prompt(
-        "Ana crashed while processing m1, so the queue has run m3 first and the log has stalled: \
-         play on to see which finishes sooner.",
+        "Worker A crashed while processing m1, so the queue has run m3 first and the log has \
+         stalled: play on to see which finishes sooner.",
     ),
 ];
 
@@ -148,8 +149,11 @@ const REFERENCES: &[Reference] = &[
     .source("Amazon SQS Developer Guide, “Visibility timeout”")
     .expected("30 s after it was received, whether or not its worker is alive")
     .measured("30 s with a crashed worker; 30 s with a slow one"),
-    Reference::new(Basis::Internal, "Completion times of m1 to m6 after Ana’s crash, in seconds")
-        .source("The queues chapter, worked by hand")
-        .expected("queue 45, 15, 25, 35, 55, 65; log 58, 15, 68, 25, 78, 35")
-        .measured("queue 45, 15, 25, 35, 55, 65; log 58, 15, 68, 25, 78, 35"),
+    Reference::new(
+        Basis::Internal,
+        "Completion times of m1 to m6 after Worker A’s crash, in seconds",
+    )
+    .source("The queues chapter, worked by hand")
+    .expected("queue 45, 15, 25, 35, 55, 65; log 58, 15, 68, 25, 78, 35")
+    .measured("queue 45, 15, 25, 35, 55, 65; log 58, 15, 68, 25, 78, 35"),
 ];

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use hb_service_sim::{Change, Counter, Scope};
 use hb_sim::Micros;
 
-use super::params::WORKER_NAMES;
+use super::names;
 use super::world::{BROKER_ID, DURATION};
 use super::{Model, Params, QueueVsLog};
 use hb_service_views::Recording;
@@ -23,6 +23,8 @@ pub struct Delivery {
     pub end: Micros,
     /// How it ended.
     pub status: Status,
+    /// Whether its worker crashed before finishing it.
+    pub is_interrupted: bool,
 }
 
 /// How a delivery ended.
@@ -51,7 +53,7 @@ impl Delivery {
             Status::Overtook(earlier) => format!("processes m{message} before m{}", earlier + 1),
             Status::Duplicate => format!("processes m{message} again"),
         };
-        Some(format!("worker {} ({}) {predicate}", self.worker + 1, WORKER_NAMES[self.worker]))
+        Some(format!("{} {predicate}", names::worker(self.worker)))
     }
 }
 
@@ -67,9 +69,10 @@ pub struct Progress {
     pub processed_at: Vec<Option<Micros>>,
     /// The number of deliveries that failed or were missed, and won't be repeated.
     pub lost: u64,
-    dead_letters: u64,
+    /// The number of messages that the broker gave up on.
+    pub(super) dead_letters: u64,
     /// Whether the run is over.
-    is_final: bool,
+    pub(super) is_final: bool,
 }
 
 /// Returns each model's progress at `now`.
@@ -116,46 +119,6 @@ impl Progress {
             }
             _ => None,
         })
-    }
-
-    /// Lists what went wrong, in a few words each.
-    fn problems(&self) -> Vec<String> {
-        let duplicates = self.duplicates() as u64;
-        let counts = [
-            (self.lost, "lost"),
-            (duplicates, if duplicates == 1 { "duplicate" } else { "duplicates" }),
-            (self.dead_letters, "dead-lettered"),
-        ];
-        let counts = counts
-            .into_iter()
-            .filter(|&(count, _)| count > 0)
-            .map(|(count, what)| format!("{count} {what}"));
-        self.reordering().into_iter().chain(counts).collect()
-    }
-
-    /// Says how far processing has come.
-    fn status(&self) -> String {
-        let done = self.processed();
-        let total = self.processed_at.len();
-        match self.finished_at() {
-            Some(at) => format!("done at {at}"),
-            None if self.is_final => format!("{} of {total} not done", total - done),
-            None => format!("{done} of {total} done"),
-        }
-    }
-
-    /// Says how far processing has come, and what went wrong.
-    pub(super) fn summary(&self) -> String {
-        let status = self.status();
-        let problems = self.problems();
-
-        if !problems.is_empty() {
-            format!("{status}, {}", problems.join(", "))
-        } else if self.processed() > 1 {
-            format!("{status}, in order")
-        } else {
-            status
-        }
     }
 }
 
@@ -210,6 +173,7 @@ fn read_deliveries(params: &Params, recording: &Recording, now: Micros) -> Vec<D
                 start: span.start,
                 end: end.unwrap_or(now),
                 status,
+                is_interrupted: end.is_some() && span.failure.is_some(),
             });
         }
     }

@@ -2,25 +2,36 @@
 
 use hb_sim::{Property, Violation, violated};
 
-use super::QueueVsLog;
-use super::deliveries::{Progress, progress};
+use super::deliveries::{Progress, Status, progress};
+use super::system::System;
+use super::{Model, QueueVsLog};
+
+const IN_ORDER: &str = "in-order";
+const ONCE: &str = "once";
+const NOTHING_LOST: &str = "nothing-lost";
+/// The IDs of all the invariants.
+pub(super) const IDS: &[&str] = &[IN_ORDER, ONCE, NOTHING_LOST];
 
 /// The guarantees that every run is checked against.
 pub(super) const ALL: &[Property<QueueVsLog>] = &[
-    Property::new("in-order", "Per-key ordering")
+    Property::new(IN_ORDER, "Per-key ordering")
         .description(
             "In the queue and the log, no message is processed before an earlier message for the \
              same order.",
         )
-        .check(in_order),
-    Property::new("once", "No duplicates")
+        .check(in_order)
+        .applies_when(|world| world.params.messages > world.params.orders)
+        .tested_when(has_processed_a_successor, "No order has gotten past its first message."),
+    Property::new(ONCE, "No duplicates")
         .description(
             "Each message is processed at most once (in the topic, at most once per subscriber).",
         )
-        .check(once),
-    Property::new("nothing-lost", "No message loss")
+        .check(once)
+        .tested_when(has_processed_any, "No message has been processed."),
+    Property::new(NOTHING_LOST, "No message loss")
         .description("Every message is retained until it is processed or dead-lettered.")
-        .check(nothing_lost),
+        .check(nothing_lost)
+        .tested_when(has_ended_a_delivery, "No delivery has ended."),
 ];
 
 /// Reports the first model that has a problem.
@@ -28,7 +39,7 @@ fn check(
     world: &QueueVsLog,
     find_problem: fn(&Progress) -> Option<String>,
 ) -> Result<(), Violation> {
-    for progress in progress(world, world.now()) {
+    for System { progress, .. } in System::all(world, world.now()) {
         if let Some(problem) = find_problem(&progress) {
             let model = progress.model.name().to_lowercase();
             return violated(format!("the {model} {problem}"));
@@ -49,4 +60,20 @@ fn once(world: &QueueVsLog) -> Result<(), Violation> {
 
 fn nothing_lost(world: &QueueVsLog) -> Result<(), Violation> {
     check(world, |progress| (progress.lost > 0).then(|| "lost a message".to_owned()))
+}
+
+fn has_processed_a_successor(world: &QueueVsLog) -> bool {
+    progress(world, world.now())
+        .filter(|progress| progress.model != Model::Topic)
+        .any(|progress| progress.processed_at.iter().skip(world.params.orders).any(Option::is_some))
+}
+
+fn has_processed_any(world: &QueueVsLog) -> bool {
+    progress(world, world.now()).any(|progress| progress.processed() > 0)
+}
+
+fn has_ended_a_delivery(world: &QueueVsLog) -> bool {
+    progress(world, world.now())
+        .flat_map(|progress| progress.deliveries)
+        .any(|delivery| delivery.status != Status::InProgress)
 }

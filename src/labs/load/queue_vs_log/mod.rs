@@ -3,9 +3,14 @@
 
 mod declaration;
 pub mod deliveries;
+mod explanation;
 mod invariants;
+mod names;
+mod outcome;
 mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 mod system;
 #[cfg(test)]
 mod tests;

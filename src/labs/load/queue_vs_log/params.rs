@@ -3,9 +3,6 @@
 use hb_service_sim::{Ack, Assignor};
 use hb_sim::{Config, Micros, Param, Parameter, choices, parameters};
 
-/// The names of as many workers as a run can have.
-pub const WORKER_NAMES: [&str; 7] = ["Ana", "Ben", "Cleo", "Dev", "Eli", "Fay", "Gus"];
-
 /// The time between messages, in seconds, unless there are too many for [`SEND_PERIOD_SECS`].
 const SEND_INTERVAL_SECS: usize = 5;
 /// The time within which all messages are sent, in seconds.
@@ -89,8 +86,8 @@ impl Params {
         let initial_workers = config.get(WORKERS);
 
         let worker = match config.get(WHO) {
-            CrashedWorker::Ana => 0,
-            CrashedWorker::Ben => 1,
+            CrashedWorker::First => 0,
+            CrashedWorker::Second => 1,
         };
         let crash = optional(CRASH).map(|at| Crash { worker, at, downtime: optional(DOWNTIME) });
 
@@ -142,8 +139,7 @@ parameters! {
          sequence.",
     );
     WORKERS: usize = Parameter::count("workers", "Workers", (1, 6), 2).help(
-        "Ana is worker 1, Ben is worker 2, and so on. A queue delivers to the one that has been \
-         idle longest.",
+        "A queue delivers to the worker that has been idle longest.",
     );
     JOIN: Micros = Parameter::time("join", "Extra worker joins at", (0, 90_000), 0, 5_000)
         .zero_label("never")
@@ -155,7 +151,7 @@ parameters! {
         .group("Faults")
         .help("Any work in progress at this time is left unfinished.");
     WHO: CrashedWorker =
-        Parameter::choice("who", "Worker to crash", CrashedWorker::Ana.as_default())
+        Parameter::choice("who", "Worker to crash", CrashedWorker::First.as_default())
             .help("The same worker crashes in each system.");
     DOWNTIME: Micros =
         Parameter::time("downtime", "Downtime", (0, 60_000), 0, 1_000).zero_label("forever").help(
@@ -221,9 +217,9 @@ choices! {
 
     /// The options for “Worker to crash”.
     pub enum CrashedWorker {
-        /// Worker 1, who starts with m1.
-        Ana = ("ana", "Ana"),
-        /// Worker 2, if there are at least two.
-        Ben = ("ben", "Ben"),
+        /// It starts with m1.
+        First = ("ana", "Worker A"),
+        /// Nothing crashes if there is only one worker.
+        Second = ("ben", "Worker B"),
     }
 }

@@ -5,8 +5,8 @@ use hb_service_views::Recording;
 use hb_sim::Micros;
 
 use super::deliveries::{Delivery, Progress, Status};
-use super::world::WORKER_ID;
-use super::{Model, Params};
+use super::world::{DURATION, WORKER_ID};
+use super::{Model, Params, QueueVsLog};
 
 /// A queue, a log, or a topic, with its workers.
 pub(super) struct System<'a> {
@@ -29,7 +29,7 @@ pub(super) struct Receipt {
     pub fate: Fate,
     /// The worker that processed it, if one did.
     pub worker: Option<usize>,
-    at: Micros,
+    pub at: Micros,
 }
 
 /// How a message was processed, or why it won't be.
@@ -76,12 +76,25 @@ pub(super) enum Activity {
 }
 
 impl<'a> System<'a> {
-    pub fn new(params: &'a Params, model: Model, recording: &'a Recording, at: Micros) -> Self {
+    /// Reads each of a run's systems at `at`.
+    pub fn all(world: &'a QueueVsLog, at: Micros) -> Vec<Self> {
+        // At the very instant that one delivery ends and the next starts, a worker would look idle.
+        let at = at.min(DURATION).next();
+        let models = world.params.models.iter().zip(world.recordings().iter());
+        models.map(|(&model, recording)| Self::new(&world.params, model, recording, at)).collect()
+    }
+
+    fn new(params: &'a Params, model: Model, recording: &'a Recording, at: Micros) -> Self {
         let progress = Progress::new(params, model, recording, at);
         let mut system =
             Self { params, at, progress, receipts: Vec::new(), partitions: Vec::new(), recording };
 
         system.receipts = system.read_receipts();
+
+        // The broker's counters lag by up to a reporting interval.
+        system.progress.lost = system.with_fate(Fate::Lost).count() as u64;
+        system.progress.dead_letters = system.with_fate(Fate::DeadLettered).count() as u64;
+
         if model == Model::Log {
             system.partitions = system.read_partitions();
         }
@@ -107,7 +120,15 @@ impl<'a> System<'a> {
 
     /// Returns when the messages were replayed, if they have been.
     pub fn replayed_at(&self) -> Option<Micros> {
-        self.params.replay.filter(|&replay| replay <= self.at)
+        let mut events = self.recording.events_until(self.at).iter();
+        events.rfind(|event| event.change == Change::Fault(FaultKind::Replay)).map(|event| event.at)
+    }
+
+    /// Returns whether a worker has been slowed down.
+    pub fn is_slow(&self, worker: usize) -> bool {
+        let node = Node { component: WORKER_ID, instance: worker };
+        let faults = self.recording.active_faults(node, self.at);
+        faults.iter().any(|fault| matches!(fault, FaultKind::Slow(_)))
     }
 
     pub fn activity(&self, worker: usize) -> Activity {
@@ -166,8 +187,8 @@ impl<'a> System<'a> {
 
     /// Returns whether a message is poison, and an attempt has shown that.
     pub fn has_failed_as_poison(&self, message: usize) -> bool {
-        self.params.poison == Some(message)
-            && self.deliveries_of(message).any(|delivery| delivery.status == Status::Failed)
+        self.deliveries_of(message)
+            .any(|delivery| delivery.status == Status::Failed && !delivery.is_interrupted)
     }
 
     fn sent(&self) -> impl Iterator<Item = usize> {

@@ -59,3 +59,25 @@ fn guarantees_hold_for_any_settings() {
         }
     }
 }
+
+#[test]
+fn each_invariant_can_be_violated() {
+    assert_eq!(violations("models=queue"), ["in-order"]);
+    assert_eq!(violations("scenario=slow"), ["once"]);
+    assert_eq!(violations("models=queue;messages=1;early-ack=on"), ["nothing-lost"]);
+}
+
+#[test]
+fn a_reordering_is_blamed_only_on_what_came_before_it() {
+    let callout = |link| explanation_of(link).callout.unwrap();
+    assert_eq!(callout("models=queue;poison=1;at=end"), "m1 got stuck, so m3 ran first.");
+    assert_eq!(
+        callout("models=queue;orders=1;crash=0;timeout=90s;do=1s:slow:n2;at=25s"),
+        "m3 finished before m2."
+    );
+}
+
+#[test]
+fn a_loss_is_reported_before_its_interval_ends() {
+    assert!(explanation_of("scenario=crash;at=4500ms").headline.ends_with("1 lost."));
+}

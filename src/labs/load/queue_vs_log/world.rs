@@ -4,9 +4,10 @@ use hb_service_sim::{
     Arrivals, Broker, BrokerKind, Call, Client, ComponentId, ConsumerGroup, Design, Distribution,
     Endpoint, Fault, FaultKind, Keys, Sampling, Service, Step, Traffic, Workload, partition,
 };
-use hb_sim::{Config, Lab, Micros, Property};
+use hb_sim::{Config, Explanation, History, Lab, Micros, Property};
 
 use super::deliveries::{Progress, Status, progress};
+use super::outcome::Outcome;
 use super::{LAB, Metric, Model, Params, invariants};
 use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup};
 
@@ -126,7 +127,6 @@ impl ServiceLab for Params {
     type Metric = Metric;
 
     const INVARIANTS: &'static [Property<QueueVsLog>] = invariants::ALL;
-    const EXPLAINED: &'static [&'static str] = &["in-order", "once", "nothing-lost"];
 
     fn lab() -> &'static Lab {
         &LAB
@@ -173,10 +173,8 @@ impl ServiceLab for Params {
         milestones
     }
 
-    fn outcome(world: &QueueVsLog) -> String {
-        let sentences = progress(world, world.now())
-            .map(|progress| format!("{}: {}.", progress.model.name(), progress.summary()));
-        sentences.collect::<Vec<_>>().join(" ")
+    fn explain(history: &History<QueueVsLog>, at: Micros) -> Explanation {
+        Outcome::at(history, at).explain(&history.last().params)
     }
 
     fn metric(world: &QueueVsLog, metric: Metric) -> Option<f64> {

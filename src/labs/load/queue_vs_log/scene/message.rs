@@ -2,8 +2,9 @@
 
 use hb_diagram::scene::{Actor, Cell, Fault, Icon, Label, Rect, Tone};
 
+use super::Painter;
 use super::layout::Place;
-use super::{Painter, wording};
+use crate::queue_vs_log::names;
 
 /// The colors of the orders' messages. With more orders than this, all have the first color.
 const ORDER_TONES: [Tone; 2] = [Tone::Blue, Tone::Purple];
@@ -59,7 +60,7 @@ impl Painter<'_> {
         }
 
         let size = self.layout.canvas.pick(13.0, 15.0);
-        let name = wording::message_with_purpose(self.system.params, message);
+        let name = names::message_with_purpose(self.system.params, message);
         self.add(
             &format!("{key}/name"),
             Label::new(name, bounds.below(size - 2.0), tone).size(size),
@@ -78,8 +79,8 @@ impl Painter<'_> {
         let params = self.system.params;
         let name = match bounds.width() {
             _ if bounds.height() < TEXT_HEIGHT => String::new(),
-            PURPOSE_WIDTH.. => wording::message_with_purpose(params, message),
-            WORD_WIDTH.. => wording::short_name(params, message),
+            PURPOSE_WIDTH.. => names::message_with_purpose(params, message),
+            WORD_WIDTH.. => names::short_name(params, message),
             NAME_WIDTH.. => format!("m{}", message + 1),
             NUMBER_WIDTH.. => (message + 1).to_string(),
             _ => String::new(),

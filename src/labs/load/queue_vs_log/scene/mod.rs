@@ -13,12 +13,15 @@ use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Fault, Icon, Label, Mark, Part, Point, Rect, Scene, Stat,
     Target, Tone,
 };
+use hb_service_views::format::duration;
+use hb_sim::prose::machine_letter;
 use hb_sim::{History, Micros};
 
 use self::layout::Layout;
-use super::QueueVsLog;
+use super::outcome::Outcome;
 use super::system::{Activity, System};
 use super::world::DURATION;
+use super::{QueueVsLog, names};
 
 /// The color of the workers.
 const MACHINE: Tone = Tone::Gold;
@@ -26,18 +29,27 @@ const TITLE_SIZE: f64 = 16.0;
 
 /// Draws each system as of `at`.
 pub fn draw(history: &History<QueueVsLog>, at: Micros, canvas: Canvas) -> Scene {
-    let systems = systems(history, at);
-    let descriptions: Vec<String> = systems.iter().map(wording::description).collect();
-    let mut scene = Scene::new(canvas, descriptions.join(" "));
+    let world = history.last();
+    let systems = System::all(world, at);
+    let outcome = Outcome::of(&systems, history, at);
+    let explanation = outcome.explain(&world.params);
+    let reasons = outcome.reasons(&world.params);
+
+    let mut sentences = vec![explanation.headline];
+    sentences.extend(world.recording().describe_faults(at));
+    for (system, reason) in systems.iter().zip(&reasons) {
+        sentences.push(wording::description(system, reason.as_deref()));
+    }
+    let mut scene = Scene::new(canvas, sentences.join(" "));
 
     let mut captions = Vec::new();
-    for (index, system) in systems.iter().enumerate() {
+    for (index, (system, reason)) in systems.iter().zip(reasons).enumerate() {
         let layout = Layout::new(canvas, index, systems.len());
         let mut painter = Painter { scene: &mut scene, captions: &mut captions, layout, system };
         if layout.is_alone {
-            painter.column_headings();
+            painter.column_headings(explanation.callout.as_deref());
         } else {
-            painter.band_heading();
+            painter.band_heading(reason);
         }
         painter.workers();
         painter.broker();
@@ -58,7 +70,7 @@ pub fn draw(history: &History<QueueVsLog>, at: Micros, canvas: Canvas) -> Scene 
 
 /// Returns how far each system has come, and the time if there is room for it.
 pub fn stats(history: &History<QueueVsLog>, at: Micros) -> Vec<Stat> {
-    let systems = systems(history, at);
+    let systems = System::all(history.last(), at);
     let mut stats = Vec::new();
     if systems.len() < 3 {
         let seconds = at.min(DURATION).0 / 1_000_000;
@@ -67,23 +79,13 @@ pub fn stats(history: &History<QueueVsLog>, at: Micros) -> Vec<Stat> {
 
     for system in &systems {
         let value = match system.progress.finished_at() {
-            Some(finished) => format!("all by {finished}"),
+            Some(finished) => format!("all by {}", duration(finished)),
             None => format!("{} of {}", system.progress.processed(), system.params.messages),
         };
         let subject = if systems.len() == 1 { "Messages" } else { system.model().name() };
         stats.push(Stat::new(format!("{subject} processed"), value, Tone::Ink));
     }
     stats
-}
-
-fn systems(history: &History<QueueVsLog>, at: Micros) -> Vec<System<'_>> {
-    // Every world of a run has the same recordings.
-    let world = history.last();
-
-    // At the very instant that one delivery ends and the next starts, a worker would look idle.
-    let at = at.min(DURATION).next();
-    let models = world.params.models.iter().zip(world.recordings().iter());
-    models.map(|(&model, recording)| System::new(&world.params, model, recording, at)).collect()
 }
 
 /// Text that is added after everything else, in the first of its wordings that has room.
@@ -102,7 +104,7 @@ struct Painter<'a> {
 
 impl Painter<'_> {
     /// Names the three columns of a system that is alone, and explains its results.
-    fn column_headings(&mut self) {
+    fn column_headings(&mut self, callout: Option<&str>) {
         let Layout { canvas, title, broker, workers, results, reason, .. } = self.layout;
         let model = self.system.model();
         let columns = [broker, workers].into_iter().chain(results);
@@ -111,37 +113,39 @@ impl Painter<'_> {
             self.add(&format!("heading/{name}"), heading.size(canvas.pick(14.0, TITLE_SIZE)));
         }
 
-        let Some(center) = reason else { return };
-        let text = wording::reason(self.system).unwrap_or(format!("{}.", wording::rule(model)));
-        self.add("reason", Callout::new(&text, center, canvas.bounds().width() - 12.0));
+        let Some((text, center)) = callout.zip(reason) else { return };
+        self.add("reason", Callout::new(text, center, canvas.bounds().width() - 12.0));
     }
 
     /// Draws the name of a system in a comparison, how it works, and the reason for its results.
-    fn band_heading(&mut self) {
+    fn band_heading(&mut self, reason: Option<String>) {
         let model = self.system.model();
         let title = Label::new(model.name(), self.layout.title, Tone::Ink);
         let title = title.size(TITLE_SIZE).align(Align::Start);
-        let rule =
-            Label::note(wording::rule(model), title.bounds().right_center().offset(8.0, 0.0));
+        let rule = Label::note(names::rule(model), title.bounds().right_center().offset(8.0, 0.0));
         self.add("title", title);
         if self.layout.results.is_some() {
             self.caption("rule", [rule.align(Align::Start)]);
         }
 
-        if let Some((reason, anchor)) = wording::reason(self.system).zip(self.layout.reason) {
+        if let Some((reason, anchor)) = reason.zip(self.layout.reason) {
             self.add("reason", Label::new(reason, anchor, Tone::Ink).align(Align::Start));
         }
     }
 
     fn workers(&mut self) {
         for (node, worker) in (1..).zip(0..self.system.params.workers) {
-            let name = wording::worker(worker);
+            let name = names::worker(worker);
             let bounds = self.worker_bounds(worker);
             let activity = self.system.activity(worker);
 
-            let tone = if activity == Activity::NotStarted { Tone::Gray } else { MACHINE };
+            let tone = match activity {
+                _ if self.system.is_slow(worker) => Tone::Red,
+                Activity::NotStarted => Tone::Gray,
+                _ => MACHINE,
+            };
             let fault = (activity == Activity::Crashed).then_some(Fault::Crashed);
-            self.add(name, Actor::new(Icon::Server, bounds, tone).fault(fault));
+            self.add(&name, Actor::new(Icon::Server, bounds, tone).fault(fault));
 
             let action = format!("Select {name}");
             self.add(
@@ -149,12 +153,13 @@ impl Painter<'_> {
                 Target { node, action, bounds: bounds.expanded(4.0) },
             );
 
-            self.describe_worker(name, bounds, activity);
+            self.describe_worker(worker, bounds, activity);
         }
     }
 
     /// Writes a worker's name, and its activity if there is room.
-    fn describe_worker(&mut self, name: &str, bounds: Rect, activity: Activity) {
+    fn describe_worker(&mut self, worker: usize, bounds: Rect, activity: Activity) {
+        let name = names::worker(worker);
         let layout = self.layout;
         let workers = self.system.params.workers;
         let is_beside = layout.has_side_captions(workers);
@@ -166,8 +171,17 @@ impl Painter<'_> {
 
         // Without room to spare, the longer wordings would fit beside only some of the workers.
         let is_roomy = layout.has_long_captions(workers);
-        let title = if is_roomy { format!("Worker {name}") } else { name.to_owned() };
-        self.caption(&format!("{name}/name"), [Label::new(title, anchor, Tone::Ink).align(align)]);
+        let letter = machine_letter(worker);
+        let (titles, tone) = if self.system.is_slow(worker) && activity != Activity::Crashed {
+            (vec![format!("{letter}: slow"), "slow".to_owned()], Tone::Red)
+        } else if layout.is_alone == is_beside {
+            // The workers are crowded, whether in a column or in a row.
+            (vec![letter], Tone::Ink)
+        } else {
+            (vec![name.clone(), letter], Tone::Ink)
+        };
+        let labels = titles.into_iter().map(|title| Label::new(title, anchor, tone).align(align));
+        self.caption(&format!("{name}/name"), labels);
 
         // In columns, a worker without a message needs no words.
         let is_notable = matches!(activity, Activity::Crashed | Activity::Processing(_));

@@ -5,8 +5,8 @@ use hb_diagram::scene::{Align, Group, Label, Link, Meter, Pill, Point, Rect, Rou
 use super::layout::{NOTE_RISE, Place};
 use super::message::Look;
 use super::{MACHINE, Painter, wording};
-use crate::queue_vs_log::Model;
 use crate::queue_vs_log::system::{Fate, Receipt};
+use crate::queue_vs_log::{Model, names};
 
 /// A run with more rows or messages than these gets a progress bar instead of a list.
 const MAX_ROWS: usize = 2;
@@ -111,7 +111,7 @@ impl Painter<'_> {
                 (self.tone_of(row), messages.div_ceil(system.params.orders))
             }
         };
-        let name = Label::new(wording::row(system.model(), row), line.left_center(), tone);
+        let name = Label::new(names::row(system.model(), row), line.left_center(), tone);
         self.add(&format!("results/{row}"), name.align(Align::Start));
 
         let strip = Rect { left: line.left + NAME_WIDTH, ..line };

@@ -51,7 +51,7 @@ fn backlogs_and_losses_match_the_simulators_counts() {
     for link in scenarios.chain(EXTREMES.map(str::to_owned)) {
         let history = simulate(&link);
         // An interval's statistics leave out what happens at the instant that it ends.
-        let systems = systems(&history, DURATION.minus(Micros(2)));
+        let systems = System::all(history.last(), DURATION.minus(Micros(2)));
 
         for (system, recording) in systems.iter().zip(history.last().recordings().iter()) {
             let last = recording.report.series(Scope::Component(BROKER_ID)).last().unwrap();

@@ -6,11 +6,12 @@ use hb_components::draw::drawing::{label, path, rectangle};
 use hb_components::draw::frame::{Bounds, Frame};
 use hb_components::player::playback::Player;
 use hb_sim::Micros;
+use hb_sim::prose::machine_letter;
 use leptos::prelude::*;
 
 use super::{AXIS_HEIGHT, color, time_scale};
 use crate::queue_vs_log::deliveries::assignments;
-use crate::queue_vs_log::params::WORKER_NAMES;
+use crate::queue_vs_log::names;
 use crate::queue_vs_log::{Model, Params, QueueVsLog};
 
 const NO_LOG: &str = "Only a log has partitions.";
@@ -97,7 +98,7 @@ fn draw(world: &QueueVsLog, now: Micros, bounds: Bounds) -> Vec<AnyView> {
             parts.push(path(class, rectangle((left, y - half_height), (right, y + half_height))));
 
             if right - left > NAME_WIDTH {
-                parts.push(label("", (left + 4.0, baseline), "start", WORKER_NAMES[worker]));
+                parts.push(label("", (left + 4.0, baseline), "start", machine_letter(worker)));
             }
         }
     }
@@ -114,7 +115,7 @@ fn describe(world: &QueueVsLog, now: Micros) -> String {
         let owners: Vec<_> = row
             .owners
             .iter()
-            .map(|&(at, worker)| format!("{} from {at}", WORKER_NAMES[worker]))
+            .map(|&(at, worker)| format!("{} from {at}", names::worker(worker)))
             .collect();
         format!("{}: {}.", row.name, owners.join(", "))
     });

@@ -1,0 +1,120 @@
+//! The words for each outcome.
+
+use hb_service_views::format::duration;
+use hb_sim::Explanation;
+
+use super::deliveries::Progress;
+use super::outcome::{Finding, Outcome, Setback};
+use super::{Params, invariants, names};
+
+impl Outcome {
+    /// Sums up each system. Only one that is alone gets a callout.
+    pub fn explain(&self, params: &Params) -> Explanation {
+        let summaries = self
+            .systems
+            .iter()
+            .map(|(progress, _)| format!("{}: {}.", progress.model.name(), progress.summary()));
+        let explanation = Explanation::new(Vec::from_iter(summaries).join(" "))
+            .violating(if self.is_violation { invariants::IDS } else { &[] });
+
+        match self.systems.as_slice() {
+            [(_, Some(finding))] => explanation.with_callout(finding.describe(params)),
+            [(progress, None)] => {
+                explanation.with_callout(format!("{}.", names::rule(progress.model)))
+            }
+            _ => explanation,
+        }
+    }
+
+    /// Returns each system's finding, in one line on a phone.
+    pub fn reasons(&self, params: &Params) -> Vec<Option<String>> {
+        self.systems.iter().map(|&(_, finding)| Some(finding?.describe(params))).collect()
+    }
+}
+
+impl Finding {
+    fn describe(self, params: &Params) -> String {
+        let name = |message| names::message(params, message);
+        match self {
+            Self::Missed { worker } => {
+                format!("Nothing is stored, so {} can’t catch up.", names::worker(worker))
+            }
+            Self::AcknowledgedEarly { message } => {
+                format!("{} was acknowledged too early.", name(message))
+            }
+            Self::DeadLettered { message } => {
+                format!("{} ran out of tries, and was set aside.", name(message))
+            }
+            Self::TimedOut { message } => {
+                format!("{} timed out, so it went out again.", name(message))
+            }
+            Self::Overtaken { earlier, later, setback } => {
+                let [earlier, later] = [earlier, later].map(name);
+                match setback {
+                    Some(Setback::Crash) => format!("{earlier} got stuck, so {later} ran first."),
+                    Some(Setback::Poison) => format!("{earlier} failed, so {later} ran first."),
+                    None => format!("{later} finished before {earlier}."),
+                }
+            }
+            Self::NothingToReplay => "Deleted messages can’t be replayed.".to_owned(),
+            Self::Backlog => "Messages wait until a worker is free.".to_owned(),
+            Self::OwnerCrashed { worker } => {
+                format!("No one has taken over from {} yet.", names::worker(worker))
+            }
+            Self::Blocked { message } => {
+                format!("{} keeps failing, and blocks the rest.", name(message))
+            }
+            Self::Replayed { at } => format!("A replay at {at} rewound the offsets."),
+            Self::TookOver { worker, at, offset } => {
+                let place =
+                    offset.map(|offset| format!(", from offset {offset}")).unwrap_or_default();
+                format!("{} took over at {}{place}.", names::worker(worker), duration(at))
+            }
+            Self::Rebalanced { at, partitions } => {
+                format!("At {}, a rebalance moved {partitions} partitions.", duration(at))
+            }
+        }
+    }
+}
+
+impl Progress {
+    /// Lists what went wrong, in a few words each.
+    fn problems(&self) -> Vec<String> {
+        let duplicates = self.duplicates() as u64;
+        let counts = [
+            (self.lost, "lost"),
+            (duplicates, if duplicates == 1 { "duplicate" } else { "duplicates" }),
+            (self.dead_letters, "dead-lettered"),
+        ];
+        let counts = counts
+            .into_iter()
+            .filter(|&(count, _)| count > 0)
+            .map(|(count, what)| format!("{count} {what}"));
+        self.reordering().into_iter().chain(counts).collect()
+    }
+
+    /// Says how far processing has come.
+    fn status(&self) -> String {
+        let done = self.processed();
+        let total = self.processed_at.len();
+        match self.finished_at() {
+            Some(at) => format!("done at {}", duration(at)),
+            None if self.is_final => format!("{} of {total} not done", total - done),
+            None => format!("{done} of {total} done"),
+        }
+    }
+
+    /// Says how far processing has come, and what went wrong.
+    fn summary(&self) -> String {
+        let status = self.status();
+        let problems = self.problems();
+
+        if !problems.is_empty() {
+            format!("{status}, {}", problems.join(", "))
+        } else if self.processed() > 1 {
+            format!("{status}, in order")
+        } else {
+            status
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! What each system has done with the messages so far, and why.
+
+use hb_sim::{History, Micros};
+
+use super::deliveries::{Progress, Status};
+use super::system::{Fate, System};
+use super::{Model, QueueVsLog, invariants};
+
+/// The run at one moment.
+#[derive(Debug)]
+pub(super) struct Outcome {
+    /// Each system's progress, and the most important thing that has happened in it.
+    pub systems: Vec<(Progress, Option<Finding>)>,
+    pub is_violation: bool,
+}
+
+/// Something that a system's deliveries or its broker's events show.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Finding {
+    /// A topic dropped a subscriber's copy.
+    Missed {
+        worker: usize,
+    },
+    /// A delivery failed after it had been acknowledged.
+    AcknowledgedEarly {
+        message: usize,
+    },
+    DeadLettered {
+        message: usize,
+    },
+    /// A queue repeated a delivery that hadn't failed.
+    TimedOut {
+        message: usize,
+    },
+    Overtaken {
+        earlier: usize,
+        later: usize,
+        setback: Option<Setback>,
+    },
+    NothingToReplay,
+    /// Every worker is busy, and a visible message is waiting.
+    Backlog,
+    OwnerCrashed {
+        worker: usize,
+    },
+    /// A poison message is at a partition's offset.
+    Blocked {
+        message: usize,
+    },
+    Replayed {
+        at: Micros,
+    },
+    /// One partition moved. `offset` is the first that its new owner read.
+    TookOver {
+        worker: usize,
+        at: Micros,
+        offset: Option<usize>,
+    },
+    Rebalanced {
+        at: Micros,
+        partitions: usize,
+    },
+}
+
+/// Why a delivery failed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Setback {
+    Crash,
+    Poison,
+}
+
+impl Outcome {
+    pub fn at(history: &History<QueueVsLog>, at: Micros) -> Self {
+        Self::of(&System::all(history.last(), at), history, at)
+    }
+
+    /// Like [`Self::at`], for systems that have already been read.
+    pub fn of(systems: &[System<'_>], history: &History<QueueVsLog>, at: Micros) -> Self {
+        Self {
+            systems: systems
+                .iter()
+                .map(|system| (system.progress.clone(), finding(system)))
+                .collect(),
+            is_violation: invariants::IDS.iter().any(|id| history.is_violated(id, at)),
+        }
+    }
+}
+
+fn finding(system: &System<'_>) -> Option<Finding> {
+    let lost = system.with_fate(Fate::Lost).next();
+    let dead_letter = system.with_fate(Fate::DeadLettered).next();
+
+    match (system.model(), lost, dead_letter) {
+        (Model::Topic, ..) => lost.map(|receipt| Finding::Missed { worker: receipt.row }),
+        (_, Some(receipt), _) => Some(Finding::AcknowledgedEarly { message: receipt.message }),
+        (_, _, Some(receipt)) => Some(Finding::DeadLettered { message: receipt.message }),
+        (Model::Queue, ..) => queue_finding(system),
+        (Model::Log, ..) => log_finding(system),
+    }
+}
+
+fn queue_finding(system: &System<'_>) -> Option<Finding> {
+    let is_repeated = |&index: &usize| {
+        system.deliveries_of(index).filter(|delivery| delivery.status != Status::Failed).count() > 1
+    };
+    if let Some(message) = (0..system.params.messages).find(is_repeated) {
+        return Some(Finding::TimedOut { message });
+    }
+
+    if let Some((later, earlier)) = system.reordering() {
+        let overtaken_at = system.with_fate(Fate::Overtook(earlier)).next()?.at;
+        let setback = system
+            .deliveries_of(earlier)
+            .find(|delivery| delivery.status == Status::Failed && delivery.end <= overtaken_at)
+            .map(|failed| if failed.is_interrupted { Setback::Crash } else { Setback::Poison });
+        return Some(Finding::Overtaken { earlier, later, setback });
+    }
+    if system.replayed_at().is_some() {
+        return Some(Finding::NothingToReplay);
+    }
+
+    let is_waiting = |message| {
+        system.hiding(message).is_none()
+            && system.in_progress().all(|delivery| delivery.message != message)
+    };
+    let are_all_busy = system.in_progress().count() == system.params.workers;
+    (are_all_busy && system.queued().into_iter().any(is_waiting)).then_some(Finding::Backlog)
+}
+
+fn log_finding(system: &System<'_>) -> Option<Finding> {
+    let partitions = || system.partitions.iter();
+    if let Some(stalled) = partitions().find(|partition| system.awaits_crashed_owner(partition)) {
+        return Some(Finding::OwnerCrashed { worker: stalled.owner? });
+    }
+    if let Some(blocked) = partitions().find(|partition| system.is_poisoned(partition)) {
+        return Some(Finding::Blocked { message: blocked.next()? });
+    }
+    if let Some(at) = system.replayed_at() {
+        return Some(Finding::Replayed { at });
+    }
+
+    let at = partitions().filter_map(|partition| partition.moved_at).max()?;
+    let moved: Vec<_> = partitions().filter(|partition| partition.moved_at == Some(at)).collect();
+    let [partition] = moved[..] else {
+        return Some(Finding::Rebalanced { at, partitions: moved.len() });
+    };
+
+    let worker = partition.owner?;
+    let offset = partition.messages.iter().position(|&message| {
+        system
+            .deliveries_of(message)
+            .any(|delivery| delivery.worker == worker && delivery.start >= at)
+    });
+    Some(Finding::TookOver { worker, at, offset })
+}
