@@ -1,17 +1,19 @@
 //! Declaration of the `discovery` lab: scenarios, metrics, and reference results.
 
-use super::world::NOTHING_LOST;
+use super::invariants::NOTHING_LOST;
 use super::{Params, params};
-use hb_service_views::{self as service, actions};
+use hb_service_views as service;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The declaration of the service discovery lab.
 pub static LAB: Lab = Lab {
     question: "The instance deregistered before it stopped. Why are clients still sending it \
         requests?",
+    version: 2,
     parameters: params::PARAMETERS,
     // Crashes are a shutdown mode instead, because the registry has to react to them.
-    actions: &[actions::SLOW, actions::RESTORE],
+    // “Request duration” takes the place of a slowdown.
+    actions: &[],
     key_parameters: &[params::DELAY.id(), params::MODE.id(), params::RETRIES.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
@@ -20,7 +22,7 @@ pub static LAB: Lab = Lab {
     ..service::declare::<Params>(
         "discovery",
         "Service discovery",
-        "Instance s3 shuts down, but 50 clients keep its address until they refresh their endpoint \
+        "Stock C shuts down, but 50 clients keep its address until they refresh their endpoint \
          lists. Have it drain before it stops. Then kill it and see how clients can protect \
          themselves.",
     )
@@ -28,15 +30,15 @@ pub static LAB: Lab = Lab {
 
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("no-drain", "Shutdown without draining").prompt(
-        "s3 has stopped, but clients keep calling it until they refresh their lists. Raise the \
-         shutdown delay until no requests are lost.",
+        "Stock C has stopped, but clients keep calling it until they refresh their lists. Raise \
+         the shutdown delay until no requests are lost.",
     ),
     Scenario::new("drained", "Graceful shutdown").run("delay=11s").prompt(
-        "s3 keeps serving until every client has refreshed its list, so no requests are lost. \
+        "Stock C keeps serving until every client has refreshed its list, so no requests are lost. \
          Find the shortest shutdown delay that works.",
     ),
     Scenario::new("late-deregistration", "Late deregistration").run("delay=11s;mode=last").prompt(
-        "The shutdown delay is the same, but s3 deregisters after it. Change the delay, and \
+        "The shutdown delay is the same, but Stock C deregisters after it. Change the delay, and \
          see whether it saves any requests.",
     ),
     Scenario::new("deploy", "Rolling deploy").run("replace=10").prompt(
@@ -44,12 +46,12 @@ const SCENARIOS: &[Scenario] = &[
          time.” Add a shutdown delay until the spikes are gone.",
     ),
     Scenario::new("killed", "Killed instance").run("delay=11s;mode=killed").prompt(
-        "s3 has an 11 s shutdown delay, but it’s killed without warning. Have clients retry \
+        "Stock C has an 11 s shutdown delay, but it’s killed without warning. Have clients retry \
          refused connections.",
     ),
     Scenario::new("hangs", "Hung instance").run("delay=11s;mode=hung;retries=refused").prompt(
         "Clients retry refused connections, but a hung instance never refuses one. In the \
-         settings, turn on “Eject s3 on failure.”",
+         settings, turn on “Eject Stock C on failure.”",
     ),
 ];
 
@@ -76,7 +78,7 @@ choices! {
         Refused = ("refused", "Refused connections"),
         /// Attempts that were in flight at an instance when it stopped.
         Aborted = ("aborted", "Aborted requests"),
-        /// Time from the start of the shutdown until the registry removes s3.
+        /// Time from the start of the shutdown until the registry removes Stock C.
         Detection = ("detection", "Time to deregister (ms)"),
         /// How often the clients, taken together, refresh their lists.
         Lookups = ("lookups", "Registry lookups per second"),

@@ -2,8 +2,13 @@
 //! the registry drops it and each of them refreshes.
 
 mod declaration;
+mod explanation;
+mod invariants;
+mod outcome;
 mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 mod shutdown;
 #[cfg(test)]
 mod tests;

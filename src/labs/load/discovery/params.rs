@@ -8,13 +8,13 @@ pub const MAX_DELAY: Micros = Micros::from_secs(16);
 choices! {
     /// The options for “Shutdown mode.”
     pub enum Mode {
-        /// s3 deregisters, waits, and then stops.
+        /// Stock C deregisters, waits, and then stops.
         DeregisterFirst = ("first", "deregister first"),
-        /// s3 waits, then deregisters and stops.
+        /// Stock C waits, then deregisters and stops.
         DeregisterLast = ("last", "deregister last"),
-        /// The host refuses connections. s3 stays registered until its lease expires.
+        /// The host refuses connections. Stock C stays registered until its lease expires.
         Killed = ("killed", "killed"),
-        /// s3 never responds, and clients time out after 2 s. It stays registered until three
+        /// Stock C never responds, and clients time out after 2 s. It stays registered until three
         /// health checks fail.
         Hung = ("hung", "hung"),
     }
@@ -57,19 +57,19 @@ parameters! {
         Parameter::time("delay", "Shutdown delay", (0, MAX_DELAY.signed() / 1_000), 0, 200)
             .group("Instance")
             .help(
-                "How long s3 keeps serving after it’s told to shut down. Doesn’t apply if it’s \
-                 killed or hangs.",
+                "How long Stock C keeps serving after it’s told to shut down. Doesn’t apply if \
+                 it’s killed or hangs.",
             );
     MODE: Mode = Parameter::choice("mode", "Shutdown mode", Mode::DeregisterFirst.as_default())
-        .help("How s3 goes down and how the registry finds out.");
+        .help("How Stock C goes down and how the registry finds out.");
     WORK: Micros = Parameter::time("work", "Request duration", (100, 1_000), 200, 100)
-        .help("Requests in flight when s3 stops are aborted.");
+        .help("Requests in flight when Stock C stops are aborted.");
     INSTANCES: usize = Parameter::count("instances", "Instances", (5, 20), 10)
         .help("The instances share 500 requests per second.");
     REPLACE: usize = Parameter::count("replace", "Instances to shut down", (1, 10), 1)
         .help(
             "More than one is a rolling deploy: each instance is replaced in turn, starting with \
-             s3. Doesn’t apply if s3 is killed or hangs.",
+             Stock C. Doesn’t apply if Stock C is killed or hangs.",
         );
     REFRESH: Micros = Parameter::time("refresh", "Refresh interval", (1_000, 15_000), 10_000, 1_000)
         .group("Clients")
@@ -79,8 +79,8 @@ parameters! {
         );
     RETRIES: Retries = Parameter::choice("retries", "Client retries", Retries::None.as_default())
         .help("Which failed requests a client retries on another instance.");
-    EJECT: bool = Parameter::switch("eject", "Eject s3 on failure", false)
-        .help("After a failure, a client stops sending to s3, even if s3 is still on its list.");
+    EJECT: bool = Parameter::switch("eject", "Eject Stock C on failure", false)
+        .help("After a failure, a client stops sending to Stock C, even if it’s still listed.");
     TIMING: Timing = Parameter::choice("timing", "Client timing", Timing::Even.as_default())
         .help(
             "Even timing gives results close to the mean. Random timing varies like real traffic.",
@@ -104,9 +104,9 @@ choices! {
     pub enum Retries {
         /// Every failed request is lost.
         None = ("none", "none"),
-        /// Retrying a refused connection is always safe because s3 never saw the request.
+        /// Retrying a refused connection is always safe because Stock C never saw the request.
         Refused = ("refused", "refused only"),
-        /// Also retries requests that s3 might have executed, so they must be idempotent.
+        /// Also retries requests that Stock C might have executed, so they must be idempotent.
         All = ("all", "all failures"),
     }
 

@@ -4,12 +4,11 @@
 //! the clients are read from the same moment of the first shutdown, and the totals from the run.
 
 use hb_diagram::scene::Fault;
-use hb_service_sim::{FaultKind, Node, Scope, Span};
+use hb_service_sim::{FaultKind, Scope, Span};
 use hb_service_views::Recording;
 use hb_sim::{Micros, cast};
 
-use super::params::{Mode, Retries};
-use super::world::{ATTEMPTS, CLIENTS, S3, START, STOCK, TIMEOUT};
+use super::world::{ATTEMPTS, CLIENTS, FIRST_TO_LEAVE, START, STOCK, TIMEOUT};
 use super::{Discovery, Params};
 
 /// The number of instances in the picture. The last is the one that leaves.
@@ -36,8 +35,8 @@ impl Client {
 pub(super) struct State<'a> {
     pub params: &'a Params,
     recording: &'a Recording,
-    /// The time in the run.
-    at: Micros,
+    /// The faults in effect on the leaving instance.
+    faults: Vec<FaultKind>,
     /// The same moment of the first shutdown.
     pub now: Micros,
     /// The indexes of the instances in the picture.
@@ -59,7 +58,8 @@ impl<'a> State<'a> {
         let length = params.shutdown_time().0.max(1);
         let last_step: u64 = cast(params.replaced.saturating_sub(1));
         let step = (at.minus(START).0 / length).min(last_step);
-        let instance = |offset| (S3 + cast::<usize>(step) + offset) % params.instances.max(1);
+        let instance =
+            |offset| (FIRST_TO_LEAVE + cast::<usize>(step) + offset) % params.instances.max(1);
         // In a deploy, the instances before the leaving one are still coming back.
         let others = if params.replaced > 1 { [instance(1), instance(2)] } else { [0, 1] };
 
@@ -67,12 +67,13 @@ impl<'a> State<'a> {
             let past = recording.report.series(scope).take(recording.completed(at));
             past.map(|stats| stats.failed()).sum::<u64>()
         };
+        let leaving = recording.nodes(STOCK).nth(instance(0));
         let lost = failures(Scope::Overall);
 
         Self {
             params,
             recording,
-            at,
+            faults: leaving.map(|node| recording.active_faults(node, at)).unwrap_or_default(),
             now: at.minus(Micros(step * length)),
             instances: [others[0], others[1], instance(0)],
             clients: clients(params, recording),
@@ -81,36 +82,23 @@ impl<'a> State<'a> {
         }
     }
 
+    /// Returns whether the registry lists the leaving instance.
     pub fn is_registered(&self) -> bool {
-        self.now < self.params.deregistered_at()
+        !self.faults.contains(&FaultKind::Drain)
     }
 
     /// Returns why the leaving instance isn't serving, if it isn't.
     pub fn fault(&self) -> Option<Fault> {
-        let fault = if self.params.mode == Mode::Hung { Fault::Paused } else { Fault::Crashed };
-        (self.now >= self.params.stopped_at()).then_some(fault)
-    }
-
-    /// Returns whether the reader has slowed an instance down.
-    pub fn is_slow(&self, instance: usize) -> bool {
-        let component = self.recording.report.topology.component(STOCK);
-        let faults = component
-            .map(|component| self.recording.active_faults(Node { component, instance }, self.at));
-        faults.into_iter().flatten().any(|fault| matches!(fault, FaultKind::Slow(_)))
+        self.faults.iter().find_map(|fault| match fault {
+            FaultKind::Crash => Some(Fault::Crashed),
+            FaultKind::Pause => Some(Fault::Paused),
+            _ => None,
+        })
     }
 
     /// Returns how many clients call the leaving instance at `time`.
     pub fn callers_at(&self, time: Micros) -> usize {
         self.clients.iter().filter(|client| time < client.stops_calling_at()).count()
-    }
-
-    /// Returns whether a request to the instance, once it's down, is retried elsewhere.
-    pub fn retries_new_requests(&self) -> bool {
-        match self.params.retries {
-            Retries::None => false,
-            Retries::Refused => self.params.mode != Mode::Hung,
-            Retries::All => true,
-        }
     }
 
     /// Returns how long it is until a client's next refresh.
@@ -171,7 +159,7 @@ fn clients(params: &Params, recording: &Recording) -> Vec<Client> {
         let start = params.stopped_at().minus(TIMEOUT);
         let end = params.stopped_at().plus(Micros(4 * TIMEOUT.0));
         let failed = calls(recording, start, end)
-            .filter(|call| call.instance == S3 && call.span.failure.is_some());
+            .filter(|call| call.instance == FIRST_TO_LEAVE && call.span.failure.is_some());
         for call in failed {
             if let Some(client) = clients.get_mut(call.client) {
                 client.ejects_at = client.ejects_at.into_iter().chain(call.span.end).min();

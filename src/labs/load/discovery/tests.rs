@@ -45,3 +45,13 @@ fn draining_for_a_refresh_and_a_request_loses_nothing() {
         assert_eq!(metric(&run, Metric::Failed), 0, "{run}");
     }
 }
+
+#[test]
+fn waiting_only_for_the_clients_aborts_the_last_requests() {
+    let link = "refresh=1s;delay=1s;work=1s;retries=refused;at=end";
+    assert_eq!(violations(link), ["nothing-lost"]);
+    assert_eq!(
+        explanation_of(link).callout.unwrap(),
+        "Stock C stopped with requests still running."
+    );
+}

@@ -4,9 +4,10 @@ use hb_service_sim::{
     Arrivals, BalancerConfig, Call, Client, Design, Distribution, EdgeId, Failure, Fault,
     FaultKind, OutlierEjection, Sampling, Scope, Service, Step, Traffic, Workload,
 };
-use hb_sim::prose::format_thousands;
-use hb_sim::{Config, Lab, Micros, Property, Random, Violation, violated};
+use hb_sim::{Config, Explanation, History, Lab, Micros, Property, Random};
 
+use super::invariants;
+use super::outcome::Outcome;
 use super::params::{self, Mode, Retries, Timing};
 use super::{LAB, Metric, Params};
 use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup};
@@ -25,11 +26,9 @@ const RATE: u32 = 500;
 /// How long a client waits for a response.
 pub(super) const TIMEOUT: Micros = Micros::from_secs(2);
 /// The index of the first instance to go down.
-pub(super) const S3: usize = 2;
+pub(super) const FIRST_TO_LEAVE: usize = 2;
 /// When its shutdown begins. No request takes longer than this, so the load is steady by then.
 pub(super) const START: Micros = Micros::from_secs(1);
-/// The ID of the lab's only invariant.
-pub(super) const NOTHING_LOST: &str = "nothing-lost";
 /// The workers per instance: enough that requests don't queue under normal load.
 const WORKERS: u32 = 200;
 /// How many times an instance renews its lease per TTL.
@@ -40,12 +39,12 @@ const FAILURE_THRESHOLD: u64 = 3;
 const CHECK_TIMEOUT: Micros = Micros::from_secs(1);
 
 impl Params {
-    /// Returns when s3 stops responding.
+    /// Returns when Stock C stops responding.
     pub(super) fn stopped_at(&self) -> Micros {
         START.plus(self.delay)
     }
 
-    /// Returns when the registry drops s3.
+    /// Returns when the registry drops Stock C.
     pub(super) fn deregistered_at(&self) -> Micros {
         START.plus(self.detection)
     }
@@ -114,7 +113,7 @@ impl Params {
                 faults.push(Fault::new(at.plus(offset), kind, STOCK).on_instance(instance));
             };
 
-            let old = (S3 + step) % self.instances;
+            let old = (FIRST_TO_LEAVE + step) % self.instances;
             if step > 0 {
                 // The spare is the instance that the previous step stopped.
                 add(START, FaultKind::Restart, spare);
@@ -154,11 +153,7 @@ fn detection_time(config: &Config, seed: u64) -> Micros {
 impl ServiceLab for Params {
     type Metric = Metric;
 
-    const INVARIANTS: &'static [Property<Discovery>] =
-        &[Property::new(NOTHING_LOST, "No lost requests")
-            .description("Every request succeeds, on its first attempt or on a retry.")
-            .check(nothing_lost)];
-    const EXPLAINED: &'static [&'static str] = &[NOTHING_LOST];
+    const INVARIANTS: &'static [Property<Discovery>] = invariants::ALL;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -222,43 +217,16 @@ impl ServiceLab for Params {
     }
 
     fn targets(&self) -> Vec<(&'static str, usize)> {
-        vec![(STOCK, self.instances + self.standby())]
+        Vec::new()
     }
 
     fn milestones(&self, _: &[Recording]) -> Vec<(Micros, String)> {
         let at = self.deregistered_at().plus(self.refresh);
-        vec![(at, "Every client has refreshed its list and dropped s3".to_owned())]
+        vec![(at, "Every client has refreshed its list and dropped Stock C".to_owned())]
     }
 
-    fn outcome(world: &Discovery) -> String {
-        let attempts = world.recording().until(ATTEMPTS, world.now());
-        let causes = [
-            (Failure::Unavailable, "refused"),
-            (Failure::Timeout, "timed out"),
-            (Failure::Reset, "aborted"),
-        ];
-        let causes = causes.into_iter().filter_map(|(failure, name)| {
-            let count = attempts.failed_with(failure);
-            (count > 0).then(|| format!("{} {name}", format_thousands(count)))
-        });
-        let causes = causes.collect::<Vec<_>>().join(", ");
-
-        let lost = lost(world);
-        let result = hb_sim::capitalize(&describe_loss(lost));
-        let failed = attempts.failed();
-        let retried = failed - lost;
-
-        if failed == 0 {
-            format!("{result}.")
-        } else if retried == 0 {
-            format!("{result}: {causes}.")
-        } else {
-            format!(
-                "{result}. Clients retried {} of {} failed attempts ({causes}).",
-                format_thousands(retried),
-                format_thousands(failed)
-            )
-        }
+    fn explain(history: &History<Discovery>, at: Micros) -> Explanation {
+        Outcome::at(history, at).explain()
     }
 
     fn metric(world: &Discovery, metric: Metric) -> Option<f64> {
@@ -276,23 +244,8 @@ impl ServiceLab for Params {
 }
 
 /// Counts the requests that have failed so far, even after any retry.
-fn lost(world: &Discovery) -> u64 {
+pub(super) fn lost(world: &Discovery) -> u64 {
     let recording = world.recording();
     let past = recording.report.series(Scope::Overall).take(recording.completed(world.now()));
     past.map(|stats| stats.failed()).sum()
-}
-
-fn describe_loss(count: u64) -> String {
-    match count {
-        0 => "no requests were lost".to_owned(),
-        1 => "1 request was lost".to_owned(),
-        _ => format!("{} requests were lost", format_thousands(count)),
-    }
-}
-
-fn nothing_lost(world: &Discovery) -> Result<(), Violation> {
-    match lost(world) {
-        0 => Ok(()),
-        count => violated(format!("{} by {}", describe_loss(count), world.now().rounded())),
-    }
 }

@@ -8,11 +8,11 @@ mod wording;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Cell, Dot, Icon, Label, Link, Pill, Scene, Stat, Target, Tone,
+    Actor, Align, Callout, Canvas, Cell, Dot, Icon, Label, Link, Pill, Scene, Stat, Tone,
 };
 use hb_service_views::format;
-use hb_sim::prose::format_thousands;
-use hb_sim::{History, Micros, cast};
+use hb_sim::prose::{format_thousands, machine_letter};
+use hb_sim::{History, Micros};
 
 use self::layout::{Holder, Layout};
 use super::Discovery;
@@ -32,9 +32,11 @@ const TRIP: Micros = Micros::from_secs(1);
 
 /// Draws two of the clients and three of the instances at `at`.
 pub fn draw(history: &History<Discovery>, at: Micros, canvas: Canvas) -> Scene {
-    let state = State::read(history.last(), at.min(history.end()));
+    let at = at.min(history.end());
+    let state = State::read(history.last(), at);
+    let explanation = hb_service_views::explain(history, at);
     let layout = Layout { canvas };
-    let mut scene = Scene::new(canvas, wording::description(&state));
+    let mut scene = Scene::new(canvas, wording::description(&state, &explanation));
 
     registry(&mut scene, layout, &state);
     instances(&mut scene, layout, &state);
@@ -44,8 +46,9 @@ pub fn draw(history: &History<Discovery>, at: Micros, canvas: Canvas) -> Scene {
         wires(&mut scene, layout, &state, row, sample);
     }
 
-    let text = wording::explanation(&state);
-    scene.add("callout", Callout::new(&text, layout.callout(), canvas.bounds().width()));
+    if let Some(text) = explanation.callout {
+        scene.add("callout", Callout::new(&text, layout.callout(), canvas.bounds().width()));
+    }
     scene
 }
 
@@ -74,7 +77,7 @@ pub fn stats(history: &History<Discovery>, at: Micros) -> Vec<Stat> {
 /// Adds a list of the instances, in which the leaving one is `last`.
 fn list(scene: &mut Scene, key: &str, holder: Holder, state: &State<'_>, tone: Tone, last: Entry) {
     for (slot, &instance) in state.instances.iter().enumerate() {
-        let cell = |tone| Cell::new(wording::name(instance), holder.entry(slot), tone);
+        let cell = |tone| Cell::new(machine_letter(instance), holder.entry(slot), tone);
         let cell = match last {
             _ if slot != LEAVING => cell(tone),
             Entry::Listed => cell(tone),
@@ -113,26 +116,24 @@ fn instances(scene: &mut Scene, layout: Layout, state: &State<'_>) {
     for (slot, &instance) in state.instances.iter().enumerate() {
         let bounds = layout.instance(slot);
         let name = wording::name(instance);
-        let slowness = state.is_slow(instance).then_some(("slow", Tone::Red));
-        let condition = wording::condition(state).filter(|_| slot == LEAVING).or(slowness);
+        let condition = wording::condition(state).filter(|_| slot == LEAVING);
 
         let label = match condition {
-            Some((word, tone)) => Label::new(format!("{name} {word}"), bounds.below(11.0), tone),
+            Some((word, tone)) => {
+                let name = layout.canvas.pick(machine_letter(instance), name);
+                Label::new(format!("{name} {word}"), bounds.below(11.0), tone)
+            }
             None => Label::name(&name, bounds),
         };
         let tone = condition.map_or(TRAFFIC, |(_, tone)| tone);
         let fault = state.fault().filter(|_| slot == LEAVING);
         scene.add(format!("instance/{slot}"), Actor::new(Icon::Server, bounds, tone).fault(fault));
         scene.add(format!("instance/{slot}/name"), label);
-
-        let action = format!("Select {name}");
-        let target = Target { node: cast(instance + 1), action, bounds: bounds.expanded(3.0) };
-        scene.add(format!("instance/{slot}/target"), target);
     }
 
     // On a phone, the callout and the stats say it.
     if let (Canvas::Wide, Some((text, tone))) = (layout.canvas, wording::result(state)) {
-        let anchor = layout.instance(LEAVING).below(11.0).offset(-62.0, 0.0);
+        let anchor = layout.instance(LEAVING).below(11.0).offset(-70.0, 0.0);
         scene.add("result", Pill::new(text, anchor, tone).filled().align(Align::End));
     }
 }
@@ -165,6 +166,10 @@ fn client(
         Entry::Listed => Label::note(format!("refresh in {seconds} s"), anchor),
         Entry::Stale(tone) => Label::new("out of date", anchor, tone),
         Entry::Removed if state.now < client.drops_at => Label::note("ejected it", anchor),
+        Entry::Removed if client.stops_calling_at() > state.params.stopped_at() => {
+            let lag = client.drops_at.minus(state.params.stopped_at());
+            Label::new(format!("updated {} late", format::duration(lag)), anchor, Tone::Red)
+        }
         Entry::Removed => Label::note("up to date", anchor),
     };
     scene.add(format!("{key}/note"), note);
@@ -199,11 +204,7 @@ fn wires(scene: &mut Scene, layout: Layout, state: &State<'_>, row: usize, clien
     }
 
     // One arrow stands for all the retries, and goes with the client that is the last to refresh.
-    if is_calling
-        && row + 1 == SAMPLES.len()
-        && state.fault().is_some()
-        && state.retries_new_requests()
-    {
+    if is_calling && row + 1 == SAMPLES.len() && state.fault().is_some() && state.retried > 0 {
         let route = layout.wire(row, LEAVING - 1);
         scene.add("retry", Link::arrow(route, RETRY));
         let pills = [0.5, 0.65].map(|at| Pill::new("retry", route.point_at(at), RETRY).filled());

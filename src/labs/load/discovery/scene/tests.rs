@@ -4,7 +4,7 @@ use hb_test_support::assert_scene_fits_at_samples;
 
 use super::*;
 use crate::discovery::LAB;
-use crate::discovery::world::S3;
+use crate::discovery::world::FIRST_TO_LEAVE;
 
 hb_test_support::lab_helpers!(Discovery);
 
@@ -24,7 +24,7 @@ fn every_scenario_fits() {
 #[test]
 fn extreme_settings_fit() {
     for link in [
-        "refresh=15s;instances=20;retries=all;work=1s;do=1s:slow:n1",
+        "refresh=15s;instances=20;retries=all;work=1s",
         "refresh=1s;instances=5;replace=10;eject=on;timing=random;delay=200ms",
     ] {
         assert_scene_fits_at_samples(&parse_run(link), draw);
@@ -34,26 +34,29 @@ fn extreme_settings_fit() {
 #[test]
 fn stale_lists_lose_requests_unless_the_instance_drains() {
     let stopped = scene_at("refresh=2s", 2);
-    assert_eq!(stopped.text_of("callout").unwrap(), "Out-of-date lists still send requests to s3.");
+    assert_eq!(
+        stopped.text_of("callout").unwrap(),
+        "Out-of-date lists still send requests to Stock C."
+    );
     assert!(stopped.text_of("result").unwrap().starts_with('✗'));
 
     let draining = scene_at("refresh=2s;delay=3s", 2);
-    assert_eq!(draining.text_of("instance/2/name").unwrap(), "s3 draining");
+    assert_eq!(draining.text_of("instance/2/name").unwrap(), "Stock C draining");
     assert_eq!(draining.text_of("result").unwrap(), "✓ No requests lost");
 }
 
 #[test]
-fn a_client_calls_s3_until_the_scene_says_that_it_stops() {
+fn a_client_calls_the_instance_until_the_scene_says_that_it_stops() {
     for link in ["refresh=3s", "refresh=3s;eject=on"] {
         let history = simulate(link);
         let state = State::read(history.last(), Micros::ZERO);
         let calls: Vec<_> =
-            state.upcoming(history.end()).filter(|call| call.instance == S3).collect();
+            state.upcoming(history.end()).filter(|call| call.instance == FIRST_TO_LEAVE).collect();
 
         for client in &state.clients {
             let last = calls.iter().rfind(|call| call.client == client.index).unwrap().span.start;
             let stop = client.stops_calling_at();
-            // Each client calls s3 once per second.
+            // Each client calls Stock C once per second.
             assert!(last <= stop && stop <= last.plus(Micros::from_secs(1)), "{link}: {client:?}");
         }
     }

@@ -22,7 +22,7 @@ pub fn view(run: &str, caption: AnyView) -> AnyView {
 
     let visualizations = vec![
         diagrams::scene::visualization(player, "Clients", scene::draw, scene::stats),
-        Visualization::new("requests", "Requests to s3", move || requests::requests(player)),
+        Visualization::new("requests", "Requests to Stock C", move || requests::requests(player)),
         views.system(&[LOST]),
         views.charts("errors", "Errors over time", &[LOST]),
         views.trace(),

@@ -1,5 +1,5 @@
-//! Every request to s3, with a row per client. The clients that still list s3 form a triangle, and
-//! the part of it after s3 stops is lost.
+//! Every request to Stock C, with a row per client. The clients that still list Stock C form a
+//! triangle, and the part of it after Stock C stops is lost.
 
 use hb_components::controls::drag_handle::{DragHandle, DragRange};
 use hb_components::draw::axis::{DENSE_SPACING, time_axis};
@@ -13,7 +13,7 @@ use hb_sim::Micros;
 use leptos::prelude::*;
 
 use crate::discovery::params::{self, MAX_DELAY, Mode};
-use crate::discovery::world::{CLIENTS, S3, START};
+use crate::discovery::world::{CLIENTS, FIRST_TO_LEAVE, START};
 use crate::discovery::{Discovery, Params};
 
 /// The y coordinates of the two status bars and of the first row.
@@ -40,7 +40,8 @@ fn bottom(bounds: Bounds) -> f64 {
     bounds.height - 23.0
 }
 
-/// Renders the figure. In a planned shutdown, dragging the time that s3 stops changes the delay.
+/// Renders the figure. In a planned shutdown, dragging the time that Stock C stops changes the
+/// delay.
 pub(super) fn requests(player: Player<Discovery>) -> AnyView {
     let Player { playback, history } = player;
     let frame = Frame::new(236.0);
@@ -57,7 +58,7 @@ pub(super) fn requests(player: Player<Discovery>) -> AnyView {
     let at = Signal::derive(move || (x(settings.get().stopped_at()), INSTANCE));
     let handle = move || {
         view! {
-            <DragHandle playback parameter=params::DELAY label="Shutdown delay of s3" drag_range at>
+            <DragHandle playback parameter=params::DELAY label="Shutdown delay" drag_range at>
                 <circle class="handle-mark" r="10" />
                 <path class="handle-lines" d="M-2 -4L-5 0L-2 4M2 -4L5 0L2 4" />
             </DragHandle>
@@ -85,15 +86,15 @@ pub(super) fn requests(player: Player<Discovery>) -> AnyView {
                 </RevealedDrawing>
             </Framed>
             <figcaption>
-                "Each row shows one client’s requests to s3, until a refresh removes s3 from its \
-                 list."
+                "Each row shows one client’s requests to Stock C, until a refresh removes it from \
+                 the list."
             </figcaption>
         </figure>
     }
     .into_any()
 }
 
-/// Draws the requests, over the regions in which clients still list s3.
+/// Draws the requests, over the regions in which clients still list Stock C.
 fn marks(world: &Discovery, bounds: Bounds) -> Vec<AnyView> {
     let x = time_scale(&world.params, bounds);
     let y = Scale::linear((0.0, 1.0), (TOP, bottom(bounds)));
@@ -103,9 +104,11 @@ fn marks(world: &Discovery, bounds: Bounds) -> Vec<AnyView> {
     parts
 }
 
-/// Shades the time for which each client lists s3, and the part of it after s3 has stopped.
+/// Shades the time for which each client lists Stock C, and the part of it after Stock C has
+/// stopped.
 fn regions(params: &Params, x: TimeScale, y: Scale) -> Vec<AnyView> {
-    // The first client drops s3 as it's deregistered, and the last one a refresh interval later.
+    // The first client drops Stock C as it's deregistered, and the last one a refresh interval
+    // later.
     let first = params.deregistered_at();
     let last = first.plus(params.refresh);
     let first_drop = (x.map(first), y.start());
@@ -127,14 +130,15 @@ fn regions(params: &Params, x: TimeScale, y: Scale) -> Vec<AnyView> {
     ]
 }
 
-/// Draws a mark for each request whose first attempt went to s3, with one path for each result.
+/// Draws a mark for each request whose first attempt went to Stock C, with one path for each
+/// result.
 fn request_marks(world: &Discovery, x: TimeScale, y: Scale) -> [AnyView; 3] {
     let params = &world.params;
     let unlisted_at = params.deregistered_at().plus(params.refresh);
     let size = x.distance(Micros::from_millis(200)).clamp(2.4, 5.0);
 
-    // Refreshes are evenly staggered. The rows start with the first one after s3 is deregistered,
-    // so a client that refreshes at that very moment is last.
+    // Refreshes are evenly staggered. The rows start with the first one after Stock C is
+    // deregistered, so a client that refreshes at that very moment is last.
     let phase = (params.deregistered_at().0 + 1) as f64 / params.refresh.0 as f64;
     let row =
         |client: usize| y.map(((client as f64 + 0.5) / CLIENTS as f64 - phase).rem_euclid(1.0));
@@ -145,7 +149,7 @@ fn request_marks(world: &Discovery, x: TimeScale, y: Scale) -> [AnyView; 3] {
     for trace in &world.recording().traces {
         if let [request, attempt, ..] = trace.spans.as_slice()
             && let Some((client, server)) = request.node.zip(attempt.node)
-            && server.instance == S3
+            && server.instance == FIRST_TO_LEAVE
             && attempt.start < unlisted_at
         {
             let point = (x.map(attempt.start), row(client.instance));
@@ -190,13 +194,13 @@ fn annotations(params: &Params, bounds: Bounds) -> Vec<AnyView> {
     };
     let removal = x.map(params.deregistered_at());
     let instance =
-        StatusBar { name: "s3", y: INSTANCE, change: stop, before: "serving", after: down };
+        StatusBar { name: "Stock C", y: INSTANCE, change: stop, before: "serving", after: down };
     let registry = StatusBar {
         name: "registry",
         y: REGISTRY,
         change: removal,
-        before: "s3 listed",
-        after: "s3 removed",
+        before: "listed",
+        after: "removed",
     };
     parts.extend(instance.draw(x));
     parts.extend(registry.draw(x));
@@ -240,7 +244,7 @@ fn cross((x, y): (f64, f64), size: f64) -> String {
 /// Returns the figure's text equivalent.
 fn describe(params: &Params) -> String {
     format!(
-        "s3 serves until {}, stays registered until {}, and stays on some clients’ lists for \
+        "Stock C serves until {}, stays registered until {}, and stays on some clients’ lists for \
          another {}.",
         params.stopped_at(),
         params.deregistered_at().rounded(),

@@ -1,0 +1,67 @@
+//! The words for each outcome.
+
+use hb_service_sim::Failure;
+use hb_service_views::format;
+use hb_sim::prose::{count_of, format_thousands};
+use hb_sim::{Explanation, capitalize};
+
+use super::invariants::NOTHING_LOST;
+use super::outcome::{Outcome, Stage};
+use super::world::STOCK;
+
+impl Outcome {
+    pub fn explain(&self) -> Explanation {
+        Explanation::new(self.headline())
+            .with_callout(self.callout())
+            .violating(if self.is_violation { &[NOTHING_LOST] } else { &[] })
+    }
+
+    fn headline(&self) -> String {
+        let result = capitalize(&describe_loss(self.lost));
+        let causes = self.failures.iter().map(|&(failure, count)| {
+            let verb = match failure {
+                Failure::Unavailable => "refused",
+                Failure::Timeout => "timed out",
+                Failure::Reset => "aborted",
+                _ => "failed",
+            };
+            format!("{} {verb}", format_thousands(count))
+        });
+        let causes = Vec::from_iter(causes).join(", ");
+
+        match (self.lost, self.retried) {
+            (0, 0) => format!("{result}."),
+            (_, 0) => format!("{result}: {causes}."),
+            (lost, retried) => format!(
+                "{result}. Clients retried {} of {} ({causes}).",
+                format_thousands(retried),
+                count_of(lost + retried, "failed attempt")
+            ),
+        }
+    }
+
+    fn callout(&self) -> String {
+        let name = format::instance(STOCK, Some(self.instance));
+        match self.stage {
+            Stage::Serving => "Clients copy the list, and call the instances on it.".to_owned(),
+            Stage::Draining => format!("{name} still serves out-of-date clients."),
+            Stage::Unlisted => format!("No client lists {name} anymore."),
+            Stage::Ejected => format!("Each client ejects {name} after a failure."),
+            Stage::Retried => format!("Clients retry elsewhere when {name} fails."),
+            Stage::Undetected => format!("The registry doesn’t know {name} is down."),
+            Stage::StaleLists => format!("Out-of-date lists still send requests to {name}."),
+            Stage::StoppedEarly => format!("{name} went down while clients still listed it."),
+            Stage::Aborted => format!("{name} stopped with requests still running."),
+            Stage::Stopped => format!("{name} stopped after every client dropped it."),
+        }
+    }
+}
+
+/// Says how many requests were lost, as a clause.
+pub(super) fn describe_loss(count: u64) -> String {
+    match count {
+        0 => "no requests were lost".to_owned(),
+        1 => "1 request was lost".to_owned(),
+        _ => format!("{} requests were lost", format_thousands(count)),
+    }
+}

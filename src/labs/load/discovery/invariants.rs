@@ -1,0 +1,26 @@
+//! The lab's invariant.
+
+use hb_sim::{Property, Violation, violated};
+
+use super::Discovery;
+use super::explanation::describe_loss;
+use super::world::lost;
+
+pub(super) const NOTHING_LOST: &str = "nothing-lost";
+
+pub(super) const ALL: &[Property<Discovery>] = &[Property::new(NOTHING_LOST, "No lost requests")
+    .description("Every request succeeds, on its first attempt or on a retry.")
+    .check(nothing_lost)
+    .tested_when(has_measured_a_stop, "It takes traffic after an instance has stopped.")];
+
+fn nothing_lost(world: &Discovery) -> Result<(), Violation> {
+    match lost(world) {
+        0 => Ok(()),
+        count => violated(format!("{} by {}", describe_loss(count), world.now().rounded())),
+    }
+}
+
+fn has_measured_a_stop(world: &Discovery) -> bool {
+    let (interval, _) = world.recording().moment(world.now());
+    interval.end > world.params.stopped_at()
+}

@@ -1,0 +1,89 @@
+//! What the shutdowns have cost so far, and why.
+
+use hb_service_sim::{Change, Failure};
+use hb_service_views::Period;
+use hb_sim::{History, Micros};
+
+use super::Discovery;
+use super::invariants::NOTHING_LOST;
+use super::shutdown::{LEAVING, State};
+use super::world::{ATTEMPTS, STOCK};
+
+/// The run at one moment.
+#[derive(Debug)]
+pub(super) struct Outcome {
+    /// The index of the instance that is leaving.
+    pub instance: usize,
+    pub stage: Stage,
+    /// The failed attempts by their recorded reason, starting with the most common.
+    pub failures: Vec<(Failure, u64)>,
+    pub lost: u64,
+    pub retried: u64,
+    pub is_violation: bool,
+}
+
+/// How far an instance's shutdown has come, and how the clients have reacted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Stage {
+    Serving,
+    /// It has deregistered, and serves the clients that still list it.
+    Draining,
+    /// It's up, and no client lists it.
+    Unlisted,
+    /// It's down, and a client has ejected it.
+    Ejected,
+    /// It's down, and clients have retried.
+    Retried,
+    /// It's down, but still registered.
+    Undetected,
+    /// It's down and deregistered, but some clients still list it.
+    StaleLists,
+    /// It went down before the last client dropped it.
+    StoppedEarly,
+    /// It waited for the clients, but not for its last requests.
+    Aborted,
+    /// It went down after the last client dropped it.
+    Stopped,
+}
+
+impl Outcome {
+    pub fn at(history: &History<Discovery>, at: Micros) -> Self {
+        let state = State::read(history.last(), at);
+        let recording = history.last().recording();
+        let period = Period::so_far(recording, at);
+        let instance = state.instances[LEAVING];
+
+        let is_listed = state.callers_at(state.now) > 0;
+        let is_ejected = recording.events_until(at).iter().any(|event| {
+            event.node.instance == instance && matches!(event.change, Change::Ejected(_))
+        });
+        let has_aborted = || {
+            period
+                .failure_sources(STOCK)
+                .iter()
+                .any(|source| source.node.instance == instance && source.failure == Failure::Reset)
+        };
+
+        let stage = match state.fault() {
+            None if state.is_registered() => Stage::Serving,
+            None if is_listed => Stage::Draining,
+            None => Stage::Unlisted,
+            Some(_) if is_ejected => Stage::Ejected,
+            Some(_) if state.retried > 0 => Stage::Retried,
+            Some(_) if state.is_registered() => Stage::Undetected,
+            Some(_) if is_listed => Stage::StaleLists,
+            Some(_) if state.callers_at(state.params.stopped_at()) > 0 => Stage::StoppedEarly,
+            Some(_) if has_aborted() => Stage::Aborted,
+            Some(_) => Stage::Stopped,
+        };
+
+        Self {
+            instance,
+            stage,
+            failures: period.failures(ATTEMPTS),
+            lost: state.lost,
+            retried: state.retried,
+            is_violation: history.is_violated(NOTHING_LOST, at),
+        }
+    }
+}
