@@ -1,8 +1,13 @@
 //! Caching: stampedes, stale reads, and eviction policies.
 
 mod declaration;
+mod explanation;
+mod invariants;
+mod outcome;
 mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 mod sequence;
 mod setup;
 #[cfg(test)]

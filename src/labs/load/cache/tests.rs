@@ -78,3 +78,28 @@ fn the_diagram_agrees_with_the_simulator_and_belady_wins_even_with_flushes() {
         assert!(drawn <= optimal);
     }
 }
+
+#[test]
+fn a_lost_write_is_a_violation() {
+    let link = "length=12s;writes=50%;on-write=behind;do=2s:crash:n1;at=3s";
+    assert!(violations(link).contains(&"writes-kept"));
+    assert!(explanation_of(link).headline.starts_with("Some acknowledged writes are lost."));
+}
+
+#[test]
+fn a_past_crash_is_not_blamed_on_misses() {
+    for node in ["n1", "n2"] {
+        let link =
+            format!("length=12s;pattern=zipf;rate=10;do=2s:crash:{node},6s:restart:{node};at=end");
+        let callout = explanation_of(&link).callout.unwrap();
+        assert_eq!(callout, "Requests failed between a crash and a restart.");
+    }
+}
+
+#[test]
+fn writes_are_counted_apart_from_reads() {
+    let writes =
+        |link| simulate(link).last().recording().report.total(super::world::WRITES).started;
+    assert_eq!(writes("length=12s;ttl=1s"), 0);
+    assert!(writes("length=12s;writes=10%") > 0);
+}

@@ -1,18 +1,24 @@
 //! Connects the lab to the service simulator.
 
-use hb_service_sim::{Anomaly, AnomalyKind, ComponentId, Counter, Fault, FaultKind, Scope, Stats};
+use hb_service_sim::{
+    Anomaly, AnomalyKind, Change, ComponentId, Counter, EdgeId, Fault, FaultKind, Scope, Stats,
+};
 use hb_sim::prose::format_thousands;
-use hb_sim::{Action, Config, Lab, Micros, Property, Violation, violated};
+use hb_sim::{Action, Config, Explanation, History, Lab, Micros, Property};
 
 use super::declaration::{FLUSH, LAB, Metric};
+use super::invariants;
+use super::outcome::Outcome;
 use super::sequence::{self, Replay, sent_at};
 use super::{params, setup};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format};
+use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup};
 
 pub(super) const CACHE_ID: ComponentId = ComponentId(1);
 pub(super) const DATABASE_ID: ComponentId = ComponentId(2);
 pub(super) const CACHE: Scope = Scope::Component(CACHE_ID);
 pub(super) const DATABASE: Scope = Scope::Component(DATABASE_ID);
+/// The users' second call, which only continuous traffic has.
+pub(super) const WRITES: Scope = Scope::Edge(EdgeId(1));
 
 /// The settings of a run of the caching lab.
 #[derive(Clone, Debug)]
@@ -23,6 +29,11 @@ pub struct Caching {
 }
 
 impl Caching {
+    /// Returns whether the traffic includes writes. A sequence never does.
+    pub(super) fn has_writes(&self) -> bool {
+        self.sequence.is_none() && self.config.get(params::WRITES) > 0
+    }
+
     /// Replays the sequence up to `at` under the eviction policy and under the baseline.
     /// Returns `None` if the access pattern isn't a sequence.
     pub fn replays(&self, recording: &Recording, at: Micros) -> Option<[Replay; 2]> {
@@ -100,30 +111,21 @@ pub(super) fn hit_ratio(cache: &Stats) -> Option<f64> {
     (reads > 0).then(|| hits as f64 / reads as f64)
 }
 
-fn first_stale_read(world: &ServiceWorld<Caching>) -> Option<&Anomaly> {
-    let anomalies = &world.recording().report.anomalies;
-    anomalies.examples(AnomalyKind::StaleRead).find(|stale| stale.at <= world.now())
+/// Returns an anomaly of this kind that has happened by `at`, if there is one.
+pub(super) fn anomaly_by(recording: &Recording, kind: AnomalyKind, at: Micros) -> Option<&Anomaly> {
+    recording.report.anomalies.examples(kind).find(|anomaly| anomaly.at <= at)
 }
 
-/// Says why reads have missed, unless evictions, writes, or other faults could be the cause.
-fn miss_cause(world: &ServiceWorld<Caching>, cache: &Stats) -> Option<String> {
-    let config = &world.params.config;
-    if cache.count(Counter::Misses) == 0
-        || config.get(params::WRITES) > 0
-        || config.get(params::PATTERN) == params::Pattern::Zipf
-    {
-        return None;
-    }
-
-    let faults = &world.recording().setup.faults;
-    let past: Vec<_> = faults.iter().filter(|fault| fault.at <= world.now()).collect();
-    match past[..] {
-        [] => Some("When the TTL expires".to_owned()),
-        [fault] if fault.kind == FaultKind::Flush => {
-            Some(format!("With a flush at {}", format::duration(fault.at)))
-        }
-        _ => None,
-    }
+/// Returns when a flush, a crash, or a restart last left the cache empty.
+pub(super) fn emptied_at(recording: &Recording, at: Micros) -> Option<Micros> {
+    let latest = recording.events_until(at).iter().rfind(|event| {
+        event.node.component == CACHE_ID
+            && matches!(
+                event.change,
+                Change::Fault(FaultKind::Flush | FaultKind::Crash | FaultKind::Restart)
+            )
+    });
+    latest.map(|event| event.at)
 }
 
 /// Formats a number with the matching form of a phrase, such as `1 query` or `1,200 queries`.
@@ -134,16 +136,7 @@ pub(super) fn count(number: u64, singular: &str, plural: &str) -> String {
 impl ServiceLab for Caching {
     type Metric = Metric;
 
-    const INVARIANTS: &'static [Property<ServiceWorld<Self>>] = &[
-        Property::new("all-succeed", "Every request succeeds")
-            .description("Every request gets a response within its 3 s timeout.")
-            .check(all_succeed),
-        Property::new("fresh-reads", "Reads are fresh")
-            .description("A read sees every write that was acknowledged before it started.")
-            .check(reads_are_fresh),
-    ];
-
-    const EXPLAINED: &'static [&'static str] = &["all-succeed", "fresh-reads"];
+    const INVARIANTS: &'static [Property<ServiceWorld<Self>>] = invariants::ALL;
 
     fn lab() -> &'static Lab {
         &LAB
@@ -179,11 +172,8 @@ impl ServiceLab for Caching {
         }
     }
 
-    fn outcome(world: &ServiceWorld<Self>) -> String {
-        match world.params.replays(world.recording(), world.now()) {
-            Some(replays) => sequence_outcome(&replays),
-            None => traffic_outcome(world),
-        }
+    fn explain(history: &History<ServiceWorld<Self>>, at: Micros) -> Explanation {
+        Outcome::at(history, at).explain()
     }
 
     fn metric(world: &ServiceWorld<Self>, metric: Metric) -> Option<f64> {
@@ -199,72 +189,4 @@ impl ServiceLab for Caching {
         };
         Some(count as f64)
     }
-}
-
-/// Compares the hits of the two caches that replay a sequence.
-fn sequence_outcome([chosen, baseline]: &[Replay; 2]) -> String {
-    format!(
-        "{} hits on {} of {} requests; {} hits on {}.",
-        chosen.policy.label(),
-        chosen.hits(),
-        chosen.requests.len(),
-        baseline.policy.label(),
-        baseline.hits()
-    )
-}
-
-/// Sums up a run with continuous traffic. Stale reads and lost writes take precedence over load.
-fn traffic_outcome(world: &ServiceWorld<Caching>) -> String {
-    let recording = world.recording();
-    let [users, cache, database] =
-        [Scope::Overall, CACHE, DATABASE].map(|scope| recording.until(scope, world.now()));
-    let Some(ratio) = hit_ratio(&cache) else {
-        return "The cache has served no reads yet.".to_owned();
-    };
-    let failures = match users.failed() {
-        0 => "No requests fail".to_owned(),
-        failed => count(failed, "request fails", "requests fail"),
-    };
-
-    // Anomalies are counted only for the whole run.
-    if world.params.config.get(params::WRITES) > 0 && world.is_finished() {
-        let anomalies = &recording.report.anomalies;
-        let stale = count(anomalies.count(AnomalyKind::StaleRead), "read is", "reads are");
-        let lost = count(
-            anomalies.count(AnomalyKind::LostWrite),
-            "acknowledged write is",
-            "acknowledged writes are",
-        );
-        return format!("{stale} stale, and {lost} lost. {failures}.");
-    }
-    if first_stale_read(world).is_some() {
-        return format!("Some reads are stale: they miss an acknowledged write. {failures}.");
-    }
-
-    let period = if world.is_finished() { "overall" } else { "so far" };
-    let cause = miss_cause(world, &cache)
-        .unwrap_or_else(|| format!("At a hit ratio of {}", format::percent(ratio)));
-    let waits = count(waited(&cache), "read waits", "reads wait");
-    let queries = count(database.started, "query", "queries");
-    format!("{failures} {period}. {cause}, {waits} for the database, which gets {queries}.")
-}
-
-fn all_succeed(world: &ServiceWorld<Caching>) -> Result<(), Violation> {
-    let recording = world.recording();
-    let mut past = recording.report.series(Scope::Overall).take(recording.completed(world.now()));
-
-    if past.any(|stats| stats.failed() > 0) {
-        return violated("requests fail".to_owned());
-    }
-    Ok(())
-}
-
-fn reads_are_fresh(world: &ServiceWorld<Caching>) -> Result<(), Violation> {
-    let Some(stale) = first_stale_read(world) else { return Ok(()) };
-
-    let read = stale.request.0;
-    violated(match stale.other {
-        Some(write) => format!("request {read} misses the write by request {}", write.0),
-        None => format!("request {read} misses an acknowledged write"),
-    })
 }

@@ -20,10 +20,13 @@ const CACHE: Tone = Tone::Purple;
 pub fn draw(history: &History<ServiceWorld<Caching>>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.last();
     let at = at.min(history.end());
+    let explanation = hb_service_views::explain(history, at);
     let replays = world.params.replays(world.recording(), at);
     match world.params.sequence.as_ref().zip(replays) {
-        Some((keys, replays)) => slots::draw(&world.params.config, keys.len(), &replays, canvas),
-        None => traffic::draw(world, at, canvas),
+        Some((keys, replays)) => {
+            slots::draw(&world.params.config, keys.len(), &replays, &explanation, canvas)
+        }
+        None => traffic::draw(world, at, &explanation, canvas),
     }
 }
 

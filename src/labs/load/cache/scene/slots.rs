@@ -6,7 +6,7 @@ use hb_diagram::scene::{
 use hb_service_sim::eviction::Access;
 use hb_service_views::format;
 use hb_service_views::scene::{crosses, crowd};
-use hb_sim::Config;
+use hb_sim::{Config, Explanation};
 
 use super::{CACHE, USER};
 use crate::cache::params::{self, Baseline, Pattern};
@@ -59,9 +59,11 @@ pub(super) fn draw(
     config: &Config,
     sequence_length: usize,
     replays: &[Replay; 2],
+    explanation: &Explanation,
     canvas: Canvas,
 ) -> Scene {
-    let mut scene = Scene::new(canvas, replays.each_ref().map(describe).join(" "));
+    let details = replays.each_ref().map(describe).join(" ");
+    let mut scene = Scene::new(canvas, format!("{} {details}", explanation.headline));
     let grid = Grid::new(config, sequence_length, canvas);
     let [first, _] = replays;
     requests(&mut scene, grid, first);
@@ -196,11 +198,5 @@ fn describe(replay: &Replay) -> String {
     let keys: Vec<String> = replay.slots.iter().map(|slot| name(slot.key)).collect();
     let keys = if keys.is_empty() { "nothing".to_owned() } else { keys.join(", ") };
     let victim = replay.victim.map(|key| format!(", and will evict {} next", name(key)));
-    format!(
-        "The {} cache has hit on {} of {} requests. It holds {keys}{}.",
-        replay.policy.label(),
-        replay.hits(),
-        replay.requests.len(),
-        victim.unwrap_or_default()
-    )
+    format!("The {} cache holds {keys}{}.", replay.policy.label(), victim.unwrap_or_default())
 }

@@ -13,7 +13,7 @@ use hb_service_sim::Counter;
 use hb_service_views::scene::Instance;
 use hb_service_views::{ServiceWorld, format};
 use hb_sim::prose::format_thousands;
-use hb_sim::{Micros, cast};
+use hb_sim::{Explanation, Micros, cast};
 
 use self::layout::{ARROW_GAP, LANES, Layout};
 use self::state::{Contents, State};
@@ -34,10 +34,15 @@ const TIMER_RADIUS: f64 = 7.0;
 const REPLY_OFFSET: f64 = 6.0;
 
 /// Draws the system at `at`.
-pub(super) fn draw(world: &ServiceWorld<Caching>, at: Micros, canvas: Canvas) -> Scene {
+pub(super) fn draw(
+    world: &ServiceWorld<Caching>,
+    at: Micros,
+    explanation: &Explanation,
+    canvas: Canvas,
+) -> Scene {
     let state = State::read(world, at);
     let layout = Layout::new(canvas);
-    let mut scene = Scene::new(canvas, wording::description(&state));
+    let mut scene = Scene::new(canvas, wording::description(&state, explanation));
 
     users(&mut scene, &layout, &state);
     cache(&mut scene, &layout, &state);
@@ -45,8 +50,9 @@ pub(super) fn draw(world: &ServiceWorld<Caching>, at: Micros, canvas: Canvas) ->
     database(&mut scene, &layout, &state);
     queries(&mut scene, &layout, &state);
 
-    let text = wording::explanation(&state);
-    scene.add("callout", Callout::new(text, layout.callout, canvas.bounds().width()));
+    if let Some(text) = &explanation.callout {
+        scene.add("callout", Callout::new(text, layout.callout, canvas.bounds().width()));
+    }
     scene
 }
 
@@ -62,7 +68,7 @@ pub(super) fn stats(world: &ServiceWorld<Caching>, at: Micros) -> Vec<Stat> {
 
     if !state.has_one_key() {
         let ratio = hit_ratio(&state.cache_totals).map_or_else(|| "–".to_owned(), format::percent);
-        stats.push(Stat::new("Hit ratio", ratio, Tone::Ink));
+        stats.push(Stat::new("Hit ratio so far", ratio, Tone::Ink));
     }
     stats
 }
@@ -70,7 +76,8 @@ pub(super) fn stats(world: &ServiceWorld<Caching>, at: Micros) -> Vec<Stat> {
 /// Adds the users, their reads, the replies to any hits, and how the users have fared.
 fn users(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
     let latest = state.snapshot.latest(world::CACHE);
-    let has_hits = latest.is_none_or(|stats| stats.count(Counter::Hits) > 0);
+    let has_hits = state.contents != Contents::Empty
+        && latest.is_none_or(|stats| stats.count(Counter::Hits) > 0);
     let offset = if has_hits { REPLY_OFFSET } else { 0.0 };
     for lane in 0..LANES {
         let read = layout.read(lane);

@@ -51,8 +51,12 @@ impl<'a> State<'a> {
         let cache = instance(world::CACHE_ID);
         let database = instance(world::DATABASE_ID);
 
-        let is_cache_down = cache.fault().is_some();
-        let contents = if is_cache_down { Contents::Empty } else { contents(config, &snapshot) };
+        // The counts describe the old contents until a reporting interval has ended.
+        let (interval, _) = recording.moment(at);
+        let is_just_emptied =
+            world::emptied_at(recording, at).is_some_and(|time| time >= interval.end);
+        let is_empty = is_just_emptied || cache.fault().is_some();
+        let contents = if is_empty { Contents::Empty } else { contents(config, &snapshot) };
 
         Self {
             config,
@@ -67,10 +71,6 @@ impl<'a> State<'a> {
         }
     }
 
-    pub fn protection(&self) -> Protection {
-        self.config.get(params::PROTECTION)
-    }
-
     pub fn has_one_key(&self) -> bool {
         self.config.get(params::PATTERN) == Pattern::HotKey
     }
@@ -81,8 +81,7 @@ impl<'a> State<'a> {
 
     /// Returns whether an anomaly of this kind has happened yet.
     pub fn has_seen(&self, kind: AnomalyKind) -> bool {
-        let mut examples = self.snapshot.recording.report.anomalies.examples(kind);
-        examples.any(|anomaly| anomaly.at <= self.snapshot.at)
+        world::anomaly_by(self.snapshot.recording, kind, self.snapshot.at).is_some()
     }
 }
 

@@ -1,0 +1,105 @@
+//! The words for each outcome.
+
+use hb_service_views::format;
+use hb_sim::Explanation;
+
+use super::invariants;
+use super::outcome::{Anomalies, Finding, MissCause, Outcome, Traffic};
+use super::world::count;
+
+impl Outcome {
+    pub fn explain(&self) -> Explanation {
+        match self {
+            Self::Sequence([chosen, baseline]) => Explanation::new(format!(
+                "{} hits on {} of {}; {} hits on {}.",
+                chosen.policy.label(),
+                chosen.hits(),
+                count(chosen.requests.len() as u64, "request", "requests"),
+                baseline.policy.label(),
+                baseline.hits()
+            )),
+            Self::Traffic(traffic) => Explanation::new(traffic.headline())
+                .with_callout(traffic.finding.describe())
+                .violating(if traffic.is_violation { invariants::IDS } else { &[] }),
+        }
+    }
+}
+
+impl Traffic {
+    /// Sums up the run. Stale reads and lost writes take precedence over load.
+    fn headline(&self) -> String {
+        let failures = match self.failed {
+            0 => "No requests fail".to_owned(),
+            failed => count(failed, "request fails", "requests fail"),
+        };
+        if let Some(anomalies) = self.anomalies.describe() {
+            return format!("{anomalies}. {failures}.");
+        }
+
+        let period = if self.is_finished { "overall" } else { "so far" };
+        let reads = self.hits + self.waits;
+        let cause = match self.miss_cause {
+            Some(MissCause::Expiration) => "When the TTL expires".to_owned(),
+            Some(MissCause::Flush { at }) => format!("With a flush at {}", format::duration(at)),
+            None if reads > 0 => {
+                format!("At a hit ratio of {}", format::error_rate(self.hits as f64 / reads as f64))
+            }
+            None if self.failed > 0 => return format!("{failures} {period}."),
+            None => return "The cache has served no reads yet.".to_owned(),
+        };
+
+        let waits = count(self.waits, "read waits", "reads wait");
+        let queries = count(self.queries, "query", "queries");
+        format!("{failures} {period}. {cause}, {waits} for the database, which gets {queries}.")
+    }
+}
+
+impl Anomalies {
+    fn describe(self) -> Option<String> {
+        let text = match self {
+            Self::Seen { has_stale, has_lost } => match (has_stale, has_lost) {
+                (true, true) => "Some reads are stale, and some acknowledged writes are lost",
+                (true, false) => "Some reads are stale: they miss an acknowledged write",
+                (false, true) => "Some acknowledged writes are lost",
+                (false, false) => return None,
+            },
+            Self::Counted { stale, lost } => &format!(
+                "{} stale, and {} lost",
+                count(stale, "read is", "reads are"),
+                count(lost, "acknowledged write is", "acknowledged writes are")
+            ),
+        };
+        Some(text.to_owned())
+    }
+}
+
+impl Finding {
+    const fn describe(self) -> &'static str {
+        match self {
+            Self::CacheDown => "The cache is down, so every request fails.",
+            Self::DatabaseDown => "The database is down, so any miss fails.",
+            Self::LostWrites => "The cache lost writes that it hadn’t saved yet.",
+            Self::NeverInvalidated => "A write leaves the old value in the cache.",
+            Self::StaleSet => "A slow read put an old value back in the cache.",
+            Self::StaleRead => "A read got a value from before the latest write.",
+            Self::FailedInCrash => "Requests failed between a crash and a restart.",
+            Self::SlowDatabase => "The database is slow, and requests timed out.",
+            Self::Queueing => "Queries for many keys wait for a connection.",
+            Self::TimedOut => "Misses timed out waiting for the database.",
+            Self::KeepsUp => "The database keeps up with the misses.",
+            Self::Coalesced => "Concurrent misses share one query.",
+            Self::OwnQueries { is_ongoing: true } => {
+                "Every read misses, so each sends its own query."
+            }
+            Self::OwnQueries { is_ongoing: false } => "Every read that missed sent its own query.",
+            Self::EarlyRefreshes => "Random reads refresh the entry early.",
+            Self::ServedStale { is_ongoing: true } => {
+                "Reads get the old copy while it’s refreshed."
+            }
+            Self::ServedStale { is_ongoing: false } => {
+                "Reads got the old copy while it was refreshed."
+            }
+            Self::AllHits => "Every read hits, and skips the database.",
+        }
+    }
+}

@@ -1,0 +1,195 @@
+//! What has become of the requests so far, and why.
+
+use hb_service_sim::{AnomalyKind, Change, Counter, Failure, FaultKind, Node, Scope, Stats};
+use hb_service_views::{Period, Recording, ServiceWorld};
+use hb_sim::{History, Micros};
+
+use super::invariants;
+use super::params::{self, OnWrite, Pattern};
+use super::sequence::Replay;
+use super::world::{CACHE, CACHE_ID, Caching, DATABASE, DATABASE_ID, anomaly_by, waited};
+
+/// The run at one moment.
+#[derive(Debug)]
+pub(super) enum Outcome {
+    /// A short sequence, under the chosen policy and under the baseline.
+    Sequence([Replay; 2]),
+    Traffic(Traffic),
+}
+
+/// The results of continuous traffic.
+#[derive(Debug)]
+pub(super) struct Traffic {
+    pub hits: u64,
+    /// The reads that waited for the database.
+    pub waits: u64,
+    pub queries: u64,
+    pub failed: u64,
+    pub anomalies: Anomalies,
+    /// What every miss has in common, if anything.
+    pub miss_cause: Option<MissCause>,
+    pub finding: Finding,
+    pub is_finished: bool,
+    pub is_violation: bool,
+}
+
+/// The stale reads and lost writes, which the simulator counts only for a whole run.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Anomalies {
+    Seen { has_stale: bool, has_lost: bool },
+    Counted { stale: u64, lost: u64 },
+}
+
+/// Why reads missed.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum MissCause {
+    Expiration,
+    Flush { at: Micros },
+}
+
+/// The most important thing that the simulator has recorded.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Finding {
+    CacheDown,
+    DatabaseDown,
+    LostWrites,
+    /// Reads are stale, and writes never touch the cache.
+    NeverInvalidated,
+    /// Reads are stale, although writes delete their entries and no read shared a query.
+    StaleSet,
+    /// Reads are stale, for one of several possible reasons.
+    StaleRead,
+    /// Requests were refused or aborted by something that has since restarted.
+    FailedInCrash,
+    /// Requests have timed out, and the database is slow.
+    SlowDatabase,
+    /// Queries for many keys are waiting for connections.
+    Queueing,
+    /// Requests for many keys have timed out, and no query is waiting now.
+    TimedOut,
+    KeepsUp,
+    Coalesced,
+    OwnQueries {
+        is_ongoing: bool,
+    },
+    EarlyRefreshes,
+    ServedStale {
+        is_ongoing: bool,
+    },
+    AllHits,
+}
+
+impl Outcome {
+    pub fn at(history: &History<ServiceWorld<Caching>>, at: Micros) -> Self {
+        let world = history.last();
+        let recording = world.recording();
+        if let Some(replays) = world.params.replays(recording, at) {
+            return Self::Sequence(replays);
+        }
+
+        let is_finished = recording.completed(at) == recording.report.intervals.len();
+        let kinds = [AnomalyKind::StaleRead, AnomalyKind::LostWrite];
+        let anomalies = if is_finished && world.params.has_writes() {
+            let [stale, lost] = kinds.map(|kind| recording.report.anomalies.count(kind));
+            Anomalies::Counted { stale, lost }
+        } else {
+            let [has_stale, has_lost] = kinds.map(|kind| anomaly_by(recording, kind, at).is_some());
+            Anomalies::Seen { has_stale, has_lost }
+        };
+
+        let period = Period::so_far(recording, at);
+        Self::Traffic(Traffic {
+            hits: total(&period, Counter::Hits),
+            waits: period.sum(CACHE, waited),
+            queries: period.sum(DATABASE, |stats| stats.started),
+            failed: period.sum(Scope::Overall, Stats::failed),
+            anomalies,
+            miss_cause: miss_cause(recording, at).filter(|_| !world.params.has_writes()),
+            finding: harm(&world.params, recording, at)
+                .unwrap_or_else(|| load(&world.params, &period)),
+            is_finished,
+            is_violation: invariants::IDS.iter().any(|id| history.is_violated(id, at)),
+        })
+    }
+}
+
+fn total(period: &Period<'_>, counter: Counter) -> u64 {
+    period.sum(CACHE, |stats| stats.count(counter))
+}
+
+fn miss_cause(recording: &Recording, at: Micros) -> Option<MissCause> {
+    let period = Period::so_far(recording, at);
+    let waits = period.sum(CACHE, waited);
+    let expired = total(&period, Counter::ExpiredMisses);
+    if expired > 0 || waits == 0 {
+        return (waits > 0 && expired == waits).then_some(MissCause::Expiration);
+    }
+
+    // A flush gets the blame only if nothing else has removed or refreshed an entry.
+    let [event] = recording.events_until(at) else { return None };
+    let others = Period::so_far(recording, event.at).sum(CACHE, waited)
+        + total(&period, Counter::Evictions)
+        + total(&period, Counter::EarlyRefreshes);
+    (event.change == Change::Fault(FaultKind::Flush) && others == 0)
+        .then_some(MissCause::Flush { at: event.at })
+}
+
+/// Returns the worst effect of a fault or of a write, if there has been one.
+fn harm(lab: &Caching, recording: &Recording, at: Micros) -> Option<Finding> {
+    let [cache, database] = [CACHE_ID, DATABASE_ID]
+        .map(|component| recording.active_faults(Node { component, instance: 0 }, at));
+    let period = Period::so_far(recording, at);
+    let is_slow = database.iter().any(|fault| matches!(fault, FaultKind::Slow(_)));
+
+    if cache.contains(&FaultKind::Crash) {
+        Some(Finding::CacheDown)
+    } else if database.contains(&FaultKind::Crash) {
+        Some(Finding::DatabaseDown)
+    } else if anomaly_by(recording, AnomalyKind::LostWrite, at).is_some() {
+        Some(Finding::LostWrites)
+    } else if anomaly_by(recording, AnomalyKind::StaleRead, at).is_some() {
+        Some(match lab.config.get(params::ON_WRITE) {
+            OnWrite::Ignore => Finding::NeverInvalidated,
+            OnWrite::Delete if total(&period, Counter::Coalesced) == 0 => Finding::StaleSet,
+            _ => Finding::StaleRead,
+        })
+    } else {
+        let &(most_common, _) = period.failures(Scope::Overall).first()?;
+        let has_crash_failures = [CACHE, DATABASE]
+            .into_iter()
+            .flat_map(|scope| period.failures(scope))
+            .any(|(failure, _)| matches!(failure, Failure::Unavailable | Failure::Reset));
+        match most_common {
+            Failure::Timeout => is_slow.then_some(Finding::SlowDatabase),
+            _ => has_crash_failures.then_some(Finding::FailedInCrash),
+        }
+    }
+}
+
+/// Returns what the misses have done to the database.
+fn load(lab: &Caching, period: &Period<'_>) -> Finding {
+    let has = |counter| total(period, counter) > 0;
+    let latest = |counter| period.series(CACHE).last().map_or(0, |stats| stats.count(counter));
+
+    if lab.config.get(params::PATTERN) != Pattern::HotKey && period.sum(CACHE, waited) > 0 {
+        if period.series(DATABASE).last().is_some_and(|stats| stats.queued.last > 0) {
+            Finding::Queueing
+        } else if period.sum(Scope::Overall, |stats| stats.failed_with(Failure::Timeout)) > 0 {
+            Finding::TimedOut
+        } else {
+            Finding::KeepsUp
+        }
+    } else if has(Counter::Coalesced) {
+        Finding::Coalesced
+    } else if has(Counter::Misses) {
+        Finding::OwnQueries {
+            is_ongoing: latest(Counter::Misses) > 0 && latest(Counter::Hits) == 0,
+        }
+    } else if has(Counter::EarlyRefreshes) {
+        Finding::EarlyRefreshes
+    } else if has(Counter::ExpiredHits) {
+        Finding::ServedStale { is_ongoing: latest(Counter::ExpiredHits) > 0 }
+    } else {
+        Finding::AllHits
+    }
+}
