@@ -71,7 +71,7 @@ fn diagnosis_ends_in_a_debrief() {
         session.click("[data-evidence=heatmap]").await;
         session.wait_for_text(".evidence", "Percent of calls").await;
         session.click("[data-parameter=submit]").await;
-        for text in ["instance 5", "Rate limit the key", "You took 3 min. Par is 2 min"] {
+        for text in ["instance E", "Rate limit the key", "You took 3 min. Par is 2 min"] {
             session.wait_for_text(".debrief", text).await;
         }
         session.click("[data-command=next-incident]").await;

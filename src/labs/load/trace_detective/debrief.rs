@@ -1,15 +1,12 @@
 //! What the reader learns after a diagnosis: the evidence, the fix, and the par time.
 
-use hb_sim::join_names;
+use hb_sim::prose::{join_names, machine_letter};
 
-use super::incident::{RATE, ZONES};
+use super::incident::{NEW_VERSION, RATE, ZONES};
 use super::params::{Cause, Evidence};
-use super::telemetry::CallRecord;
+use super::telemetry::{AFFECTED_SHARE, CallRecord, SLOW_CALL};
 use super::{Incident, Telemetry};
 use hb_service_views::format::{duration, number, percent};
-
-/// An instance is affected if more than this share of its calls are slow or fail.
-const AFFECTED_SHARE: f64 = 0.5;
 
 impl Cause {
     /// Returns the evidence that confirms this cause, or `None` if the alert's trace is enough.
@@ -100,6 +97,10 @@ pub fn evidence(incident: Incident, telemetry: &Telemetry<'_>) -> Option<String>
     let busy = percent(dashboard.utilization);
 
     let heatmap = telemetry.heatmap(incident.service);
+    if !is_evident(incident, &calls, &heatmap) {
+        return None;
+    }
+
     let affected = affected_instances(&heatmap);
     let slow = percent(heatmap.iter().sum::<f64>() / heatmap.len() as f64);
 
@@ -143,7 +144,7 @@ pub fn evidence(incident: Incident, telemetry: &Telemetry<'_>) -> Option<String>
         Cause::Crash => format!(
             "In the alert’s trace, the call was refused after {latency}, without any work. It \
              went to instance {}.",
-            instance + 1
+            machine_letter(instance)
         ),
         Cause::Retries => format!(
             "The alert’s trace shows {count} attempts, with backoff in between. The service gets \
@@ -156,12 +157,33 @@ pub fn evidence(incident: Incident, telemetry: &Telemetry<'_>) -> Option<String>
     })
 }
 
-/// Lists the instances that stand out in a service's heatmap, numbered from 1.
+/// Returns whether the alert's calls and the heatmap show what [`evidence`] would say they do.
+fn is_evident(incident: Incident, calls: &[CallRecord], heatmap: &[f64]) -> bool {
+    let Some(call) = calls.first() else { return false };
+    let affected =
+        Vec::from_iter((0..heatmap.len()).filter(|&index| heatmap[index] > AFFECTED_SHARE));
+    let is_in_zone = |index: &usize| index % ZONES.len() == incident.variant % ZONES.len();
+
+    match incident.cause {
+        Cause::Unknown => false,
+        // Their evidence only quotes the dashboard and the call.
+        Cause::Flood | Cause::SmallPool => true,
+        Cause::HotKey | Cause::NoisyNeighbor => affected.len() == 1,
+        Cause::Network => !affected.is_empty() && affected.iter().all(is_in_zone),
+        Cause::BadDeploy => affected.into_iter().eq(NEW_VERSION),
+        Cause::SlowQuery | Cause::ColdCache => call.work > SLOW_CALL,
+        Cause::Pauses => call.paused,
+        Cause::Crash => call.failure.is_some(),
+        Cause::Retries | Cause::NPlusOne => calls.len() > 1,
+    }
+}
+
+/// Lists the instances that stand out in a service's heatmap.
 fn affected_instances(heatmap: &[f64]) -> String {
-    let numbers: Vec<String> = (1_u32..)
+    let letters: Vec<String> = (0..)
         .zip(heatmap)
         .filter(|(_, share)| **share > AFFECTED_SHARE)
-        .map(|(instance, _)| instance.to_string())
+        .map(|(instance, _)| machine_letter(instance))
         .collect();
-    join_names(&numbers)
+    join_names(&letters)
 }

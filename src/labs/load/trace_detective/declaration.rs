@@ -1,7 +1,7 @@
 //! Declaration of the `trace-detective` lab: scenarios, metrics, and reference results.
 
-use super::params;
 use super::world::Investigation;
+use super::{invariants, params};
 use hb_service_views as service;
 use hb_sim::{Basis, Choices, Lab, Reference, Scenario, Symptom, choices};
 
@@ -17,7 +17,7 @@ pub static LAB: Lab = Lab {
     // The last metric only grades challenges, so it isn't listed.
     metrics: Metric::OPTIONS.split_at(Metric::Seed as usize).0,
     references: REFERENCES,
-    headline_invariants: Some(&["correct"]),
+    headline_invariants: Some(&[invariants::CORRECT]),
     ..service::declare::<Investigation>(
         "trace-detective",
         "Distributed tracing",
@@ -52,8 +52,8 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("pager", "The 14:03 incident")
         .run("incident=chapter;seed=432;percentile=88")
         .prompt(
-            "This is the incident from the chapter. Turn on Heatmap and then Metrics, and see \
-             which would have misled you. Then split the hot key.",
+            "This is the chapter’s incident, and Stock E is its shard 5. Turn on Heatmap and then \
+             Metrics, and see which would have misled you. Then split the hot key.",
         ),
 ];
 

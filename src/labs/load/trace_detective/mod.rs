@@ -6,9 +6,14 @@
 mod checkout;
 mod debrief;
 mod declaration;
+mod explanation;
 pub mod incident;
+mod invariants;
+mod outcome;
 pub mod params;
-mod scene;
+#[cfg(test)]
+mod random_tests;
+pub mod scene;
 pub mod telemetry;
 #[cfg(test)]
 mod tests;

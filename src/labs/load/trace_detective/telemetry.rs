@@ -11,6 +11,8 @@ use hb_service_views::Recording;
 pub const SLOW_CHECKOUT: Micros = Micros::from_millis(250);
 /// A call is slow if it takes longer than this, excluding the calls that it makes.
 pub const SLOW_CALL: Micros = Micros::from_millis(100);
+/// An instance is affected if more than this share of its calls are slow or fail.
+pub(super) const AFFECTED_SHARE: f64 = 0.5;
 /// The latency percentile of the checkout that the alert links to.
 const ALERT_PERCENTILE: usize = 95;
 

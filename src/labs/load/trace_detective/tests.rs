@@ -59,5 +59,5 @@ fn pager_scenario_matches_the_chapter() {
     );
 
     let evidence = debrief::evidence(history.last().params.incident, &telemetry).unwrap();
-    assert!(evidence.contains("instance 5,") && evidence.contains("48%"), "{evidence}");
+    assert!(evidence.contains("instance E,") && evidence.contains("48%"), "{evidence}");
 }

@@ -1,16 +1,14 @@
 //! Grades the reader's diagnosis.
 
 use hb_service_sim::BalancerPolicy;
-use hb_sim::{Choices, Config, Lab, Property, violated};
+use hb_sim::{Choices, Config, Explanation, History, Lab, Micros, Property};
 
+use super::invariants;
+use super::outcome::Outcome;
 use super::params::{self, Cause, Evidence, IncidentSource, Suspect};
-use super::telemetry::{SLOW_CHECKOUT, latency};
+use super::telemetry::latency;
 use super::{Incident, LAB, Metric, Telemetry};
-use hb_service_views::format::percent;
 use hb_service_views::{ServiceLab, ServiceWorld, Setup, to_millis};
-
-/// The longest that an investigation may take, in minutes.
-const TIME_LIMIT: u32 = 5;
 
 /// An incident and the reader's progress on it.
 #[derive(Clone, Debug)]
@@ -41,6 +39,12 @@ impl Investigation {
     /// Returns whether the reader has applied the fix for the chapter's incident.
     pub(super) fn is_fixed(&self) -> bool {
         self.is_from_chapter() && self.config.get(params::SPLIT)
+    }
+
+    /// Returns whether the reader has opened evidence about Stock's instances in that incident.
+    pub(super) fn compares_instances(&self) -> bool {
+        self.is_from_chapter()
+            && (self.config.get(params::METRICS) || self.config.get(params::HEATMAP))
     }
 
     /// Returns the time spent on evidence.
@@ -76,29 +80,7 @@ pub(super) fn telemetry(world: &World) -> Telemetry<'_> {
 impl ServiceLab for Investigation {
     type Metric = Metric;
 
-    const INVARIANTS: &[Property<World>] = &[
-        Property::new("correct", "Correct diagnosis")
-            .description("The service and fault you submit match the root cause.")
-            .skip_reason(|world: &World| {
-                let is_pending = world.params.verdict().is_none();
-                is_pending.then_some("You haven’t submitted a diagnosis yet.")
-            })
-            .check(|world: &World| match world.params.verdict() {
-                Some(Verdict::Wrong) if world.is_finished() => {
-                    violated(format!("the root cause was {}", world.params.root_cause()))
-                }
-                _ => Ok(()),
-            }),
-        Property::new("in-time", "Diagnosis within five minutes")
-            .description(
-                "The investigation takes at most five minutes, so you have to skip some evidence.",
-            )
-            .check(|world: &World| match world.params.minutes() {
-                ..=TIME_LIMIT => Ok(()),
-                minutes => violated(format!("the investigation has taken {minutes} minutes")),
-            }),
-    ];
-    const EXPLAINED: &[&str] = &["correct"];
+    const INVARIANTS: &[Property<World>] = invariants::ALL;
     const HIDES_FAULTS: bool = true;
 
     fn lab() -> &'static Lab {
@@ -128,27 +110,8 @@ impl ServiceLab for Investigation {
         Vec::new()
     }
 
-    fn outcome(world: &World) -> String {
-        let investigation = &world.params;
-        let config = &investigation.config;
-        let minutes = investigation.minutes();
-        let cause = investigation.root_cause();
-
-        let prompt = match investigation.verdict() {
-            Some(Verdict::Wrong) => return format!("No, it was {cause}."),
-            Some(Verdict::Correct) if config.get(params::REVEALED) => {
-                return format!("As already revealed, it was {cause}.");
-            }
-            Some(Verdict::Correct) => return format!("Correct, in {minutes} min: {cause}."),
-            None if config.get(params::SUBMIT) => "Select both a service and a fault.",
-            None if minutes == 0 => "Which service is at fault, and why?",
-            None => &format!("Investigation time: {minutes} min."),
-        };
-
-        let telemetry = telemetry(world);
-        let slow = percent(telemetry.slow_share());
-        let failed = percent(telemetry.failed_share());
-        format!("{slow} of checkouts take over {SLOW_CHECKOUT}, and {failed} fail. {prompt}")
+    fn explain(history: &History<World>, at: Micros) -> Explanation {
+        Outcome::at(history, at).explain(&history.last().params)
     }
 
     fn metric(world: &World, metric: Metric) -> Option<f64> {

@@ -11,11 +11,10 @@ use super::icons::icon;
 use super::wording;
 use crate::trace_detective::checkout::Checkout;
 use crate::trace_detective::incident::{INSTANCES, WINDOW, ZONES};
-use crate::trace_detective::params::{HEATMAP, METRICS, SPLIT, Suspect};
+use crate::trace_detective::params::{METRICS, SPLIT, Suspect};
+use crate::trace_detective::telemetry::AFFECTED_SHARE;
 use crate::trace_detective::{Incident, Investigation, Telemetry};
 
-/// An instance is overloaded if more than this share of its calls are slow.
-const MOSTLY_SLOW: f64 = 0.5;
 /// How many waiting calls a queue has room to show.
 const QUEUE_SLOTS: f64 = 4.0;
 
@@ -47,8 +46,7 @@ impl CloseUp {
         is_measured: bool,
     ) -> Option<Self> {
         let is_dashboard = investigation.config.get(METRICS);
-        let is_open = is_dashboard || investigation.config.get(HEATMAP);
-        if !is_open || !investigation.is_from_chapter() {
+        if !investigation.compares_instances() {
             return None;
         }
 
@@ -60,7 +58,7 @@ impl CloseUp {
                 queued: stats.average(stats.queued),
                 // Each instance has one worker.
                 utilization: stats.average(stats.busy),
-                is_overloaded: slow_share > MOSTLY_SLOW,
+                is_overloaded: slow_share > AFFECTED_SHARE,
             }
         };
         let heatmap = is_measured.then(|| telemetry.heatmap(Self::SERVICE));
@@ -197,19 +195,6 @@ impl CloseUp {
     fn average_utilization(&self) -> Option<f64> {
         let total: f64 = self.loads.iter().map(|load| load.utilization).sum();
         (!self.loads.is_empty()).then(|| total / self.loads.len() as f64)
-    }
-
-    /// Says what the measurements mean, once they are in.
-    pub fn explanation(&self) -> Option<&'static str> {
-        if self.loads.is_empty() {
-            None
-        } else if self.is_split {
-            Some("Eight servers share the load that swamped one.")
-        } else if self.is_dashboard {
-            Some("The average hides one overloaded instance.")
-        } else {
-            Some("Every call for this item goes to one instance.")
-        }
     }
 
     pub fn description(&self) -> String {

@@ -20,6 +20,7 @@ use self::close_up::CloseUp;
 use self::gap::Gap;
 use self::waterfall::Waterfall;
 use super::checkout::Checkout;
+use super::outcome::Finding;
 use super::params::{HEATMAP, METRICS, PERCENTILE};
 use super::telemetry::latency;
 use super::world::{World, telemetry};
@@ -30,18 +31,22 @@ pub fn draw(history: &History<World>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.last();
     let telemetry = telemetry(world);
     let trace = telemetry.checkout(world.params.config.get(PERCENTILE));
-    let Some(close_up) = CloseUp::read(&world.params, &telemetry, at >= history.end()) else {
-        return draw_trace(world, trace, canvas);
-    };
+    let explanation = hb_service_views::explain(history, at);
     let Some(checkout) = trace.and_then(|trace| Checkout::read(world, trace)) else {
-        return Scene::new(canvas, wording::NO_TRACE);
+        return Scene::new(canvas, format!("{} {}", explanation.headline, wording::NO_TRACE));
     };
 
-    let description = format!("{} {}", wording::description(&checkout), close_up.description());
-    let mut scene = Scene::new(canvas, description);
-    close_up.draw(&mut scene, canvas, &checkout);
-    if let Some(text) = close_up.explanation() {
-        scene.add("callout", callout(text, canvas));
+    let close_up = CloseUp::read(&world.params, &telemetry, at >= history.end());
+    let mut sentences = vec![explanation.headline, wording::description(&checkout)];
+    sentences.extend(close_up.as_ref().map(CloseUp::description));
+
+    let mut scene = Scene::new(canvas, sentences.join(" "));
+    match close_up {
+        Some(close_up) => close_up.draw(&mut scene, canvas, &checkout),
+        None => draw_checkout(&mut scene, &checkout, canvas),
+    }
+    if let Some(text) = explanation.callout {
+        scene.add("callout", callout(&text, canvas));
     }
     scene
 }
@@ -72,12 +77,18 @@ pub(super) fn draw_trace(world: &World, trace: Option<&Trace>, canvas: Canvas) -
         return Scene::new(canvas, wording::NO_TRACE);
     };
     let mut scene = Scene::new(canvas, wording::description(&checkout));
-    match Gap::read(&checkout).filter(|_| canvas == Canvas::Narrow) {
-        Some(gap) => gap.draw(&mut scene),
-        None => Waterfall { canvas, checkout: &checkout }.draw(&mut scene),
+    draw_checkout(&mut scene, &checkout, canvas);
+    if let Some(finding) = trace.and_then(|trace| Finding::of_trace(world, trace)) {
+        scene.add("callout", callout(&finding.describe(), canvas));
     }
-    scene.add("callout", callout(&wording::explanation(&checkout), canvas));
     scene
+}
+
+fn draw_checkout(scene: &mut Scene, checkout: &Checkout, canvas: Canvas) {
+    match Gap::read(checkout).filter(|_| canvas == Canvas::Narrow) {
+        Some(gap) => gap.draw(scene),
+        None => Waterfall { canvas, checkout }.draw(scene),
+    }
 }
 
 fn callout(text: &str, canvas: Canvas) -> Callout {

@@ -1,4 +1,4 @@
-//! The waterfall's labels, its callout, and its text equivalent.
+//! The waterfall's labels and its text equivalent.
 
 use hb_diagram::scene::{Canvas, Tone};
 use hb_service_views::format::duration;
@@ -52,26 +52,6 @@ pub(super) fn result(row: &Row) -> String {
         }
         calls if calls.iter().any(|call| call.is_retry) => format!("{} tries", calls.len()),
         calls => format!("{} calls", calls.len()),
-    }
-}
-
-/// Returns the callout, which names a service only in the chapter's incident.
-pub(super) fn explanation(checkout: &Checkout) -> String {
-    if let Some((row, call)) = checkout.slow_row().and_then(|row| Some((row, row.calls.first()?))) {
-        let service = name(row.service);
-        let span = duration(call.span);
-        return if row.delay().is_some_and(|delay| delay.phase == Phase::Gap) {
-            format!("{service} is fast, but the call waits in its queue.")
-        } else {
-            format!("{service} reports {span}, so its code looks slow.")
-        };
-    }
-
-    let failure = checkout.rows.iter().find_map(|row| row.calls.last()?.failure);
-    match failure {
-        Some(failure) => format!("One failed call ({}) fails the checkout.", failure.label()),
-        None if checkout.is_slow() => "A delay anywhere keeps every caller waiting.".to_owned(),
-        None => "Checkout calls six services, one after another.".to_owned(),
     }
 }
 

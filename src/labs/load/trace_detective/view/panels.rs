@@ -132,7 +132,7 @@ fn heatmap(telemetry: &Telemetry<'_>) -> AnyView {
     let heading = |index: usize| {
         let zone = ZONES[index % ZONES.len()];
         let version = if NEW_VERSION.contains(&index) { "v2" } else { "v1" };
-        format!("{}\n{zone}\n{version}", index + 1)
+        format!("{}\n{zone}\n{version}", hb_sim::prose::machine_letter(index))
     };
     let columns =
         ["Instance\nZone\nVersion".to_owned()].into_iter().chain((0..INSTANCES).map(heading));
