@@ -6,7 +6,7 @@ use hb_diagram::{Activity, Detail, Diagram, Format, Health, Layout, Role};
 use hb_service_sim::{Experiment, Scope};
 use hb_service_views::activity::{Moment, Peaks};
 use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup};
-use hb_sim::{History, Micros, Run, World};
+use hb_sim::{DynHistory, History, Micros, Run};
 
 fn activity(recording: &Recording, diagram: &Diagram, at: Micros) -> Activity {
     let (window, at) = recording.moment(at);
@@ -56,13 +56,13 @@ fn assert_trace_agrees(recording: &Recording, name: &str) {
 fn assert_headline_agrees<L: ServiceLab>(history: &History<ServiceWorld<L>>, name: &str) {
     for percent in [10, 30, 50, 70, 90, 100] {
         let world = history.world_at(Micros(history.end().0 * percent / 100));
-        let headline = world.outcome().unwrap();
+        let headline = history.headline(world.now()).unwrap();
         let failed = world.recording().until(Scope::Overall, world.now()).failed();
         let denies =
             headline.contains("No requests fail") || headline.contains("No requests were lost");
         assert!(failed == 0 || !denies, "{name}: {headline}");
     }
-    let headline = history.last().outcome().unwrap();
+    let headline = history.headline(Micros::END).unwrap();
     for (_, violation) in history.verdicts().iter().filter_map(|verdict| verdict.violation.as_ref())
     {
         let sentence = &violation.sentence;

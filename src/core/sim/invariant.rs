@@ -18,8 +18,6 @@ pub struct Property<W> {
     pub timing: CheckTiming,
     /// Given the initial world, returns whether the invariant means anything with its settings.
     pub applies: fn(&W) -> bool,
-    /// The older form of [`Self::applies`].
-    pub skip_reason: fn(&W) -> Option<&'static str>,
     /// Returns whether something has happened that puts the invariant to the test. It's called
     /// with each check, until it first returns `true`.
     pub is_tested: fn(&W) -> bool,
@@ -47,7 +45,6 @@ impl<W> Property<W> {
             check: |_| violated("this invariant has no check"),
             timing: CheckTiming::EveryEvent,
             applies: |_| true,
-            skip_reason: |_| None,
             is_tested: |_| true,
             untested_reason: "The run hasn’t gotten that far.",
         }
@@ -76,12 +73,6 @@ impl<W> Property<W> {
     #[must_use]
     pub const fn applies_when(self, applies: fn(&W) -> bool) -> Self {
         Self { applies, ..self }
-    }
-
-    /// The older form of [`Self::applies_when`].
-    #[must_use]
-    pub const fn skip_reason(self, skip_reason: fn(&W) -> Option<&'static str>) -> Self {
-        Self { skip_reason, ..self }
     }
 
     /// Keeps the invariant from being reported as holding until `is_tested` has been true. Until
@@ -122,7 +113,7 @@ impl Verdict {
             id: property.id,
             name: property.name,
             description: property.description,
-            applies: (property.applies)(start) && (property.skip_reason)(start).is_none(),
+            applies: (property.applies)(start),
             tested_at: None,
             untested_reason: property.untested_reason,
             violation: None,

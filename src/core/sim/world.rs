@@ -97,21 +97,8 @@ pub trait World: Clone + Debug + Send + Sync + 'static {
 
     /// Explains the run up to `at`, which is never after its end. Returns `None` if the invariants
     /// and the latest event say enough.
-    fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
-        let headline = Self::outcome_at(history, at)?;
-        Some(Explanation::new(headline).violating(Self::explained_violations(history, at)))
-    }
-
-    /// Summarizes the run so far in one sentence that answers the lab's question. Returns `None` if
-    /// the invariants and events already do.
-    fn outcome(&self) -> Option<String> {
+    fn explain(_history: &History<Self>, _at: Micros) -> Option<Explanation> {
         None
-    }
-
-    /// Summarizes the run up to `at`. Override this if the summary needs the history, for example
-    /// to report how long something took.
-    fn outcome_at(history: &History<Self>, at: Micros) -> Option<String> {
-        history.world_at(at).outcome()
     }
 
     /// Returns how prominently an event appears in the event list.
@@ -127,12 +114,6 @@ pub trait World: Clone + Debug + Send + Sync + 'static {
 
     /// Returns the world's invariants.
     fn properties() -> &'static [Property<Self>] {
-        &[]
-    }
-
-    /// Returns the IDs of the violated invariants that the outcome at the given time already
-    /// explains. If it explains none, the page reports the violation separately.
-    fn explained_violations(_history: &History<Self>, _at: Micros) -> &'static [&'static str] {
         &[]
     }
 

@@ -15,7 +15,7 @@
 //!
 //! Each lab is a directory, and exports only what the registry and the tests use. It has its `LAB`
 //! in `declaration.rs`, its parameters in `params.rs`, its model in `world.rs` or `protocol.rs`,
-//! its picture in `scene/`, and its UI in `view/`.
+//! its picture in `scene/`, and its UI in `view/`. `docs/explanations.md` lists the other files.
 //!
 //! Larger models are split by topic. In `consensus/raft/`, for example, elections are in
 //! `election.rs`, and Raft's commit rule is `advance_commit_index` in `replication.rs`.

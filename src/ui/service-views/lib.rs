@@ -48,9 +48,6 @@ pub trait ServiceLab: Clone + Debug + Send + Sync + 'static {
     /// The invariants, which are checked after every reporting interval.
     const INVARIANTS: &'static [Property<ServiceWorld<Self>>] = &[];
 
-    /// The IDs of the invariants whose violation [`Self::outcome`] already explains.
-    const EXPLAINED: &'static [&'static str] = &[];
-
     /// Whether to keep scheduled faults out of the event log, because finding them is the task.
     const HIDES_FAULTS: bool = false;
 
@@ -78,16 +75,8 @@ pub trait ServiceLab: Clone + Debug + Send + Sync + 'static {
         Vec::new()
     }
 
-    /// Summarizes the run up to [`ServiceWorld::now`]: the result, then its cause.
-    fn outcome(_world: &ServiceWorld<Self>) -> String {
-        String::new()
-    }
-
     /// Explains the run up to `at`. A scene calls [`explain()`], which also covers a halted run.
-    fn explain(history: &History<ServiceWorld<Self>>, at: Micros) -> Explanation {
-        Explanation::new(Self::outcome(&history.world_at(at)))
-            .violating(hb_sim::World::explained_violations(history, at))
-    }
+    fn explain(history: &History<ServiceWorld<Self>>, at: Micros) -> Explanation;
 
     /// Returns a metric's value at the end of the run, or `None` if it is undefined.
     fn metric(world: &ServiceWorld<Self>, metric: Self::Metric) -> Option<f64>;

@@ -201,27 +201,8 @@ impl<L: ServiceLab> World for ServiceWorld<L> {
         Some(explain(history, at))
     }
 
-    fn outcome(&self) -> Option<String> {
-        let mut halts =
-            self.recordings().iter().filter_map(|recording| recording.report.halt.as_ref());
-        let halt = halts.find(|halt| halt.at <= self.now());
-        Some(halt.map_or_else(|| L::outcome(self), ToString::to_string))
-    }
-
     fn properties() -> &'static [Property<Self>] {
         L::INVARIANTS
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        // Once the system has recovered, the outcome no longer describes the violation.
-        let world = history.world_at(at);
-        let mut explained =
-            L::INVARIANTS.iter().filter(|invariant| L::EXPLAINED.contains(&invariant.id));
-        if explained.any(|invariant| (invariant.check)(&world).is_err()) {
-            L::EXPLAINED
-        } else {
-            &[]
-        }
     }
 
     fn metric(history: &History<Self>, metric: L::Metric) -> Option<f64> {

@@ -603,14 +603,6 @@ impl<P: Protocol> World for Cluster<P> {
         P::explain(history, at)
     }
 
-    fn outcome(&self) -> Option<String> {
-        P::outcome(self)
-    }
-
-    fn outcome_at(history: &History<Self>, at: Micros) -> Option<String> {
-        P::outcome_at(history, at)
-    }
-
     fn importance(&self, event: &Event<P>) -> Importance {
         match &event.note {
             _ if event.kind.is_fault() => Importance::Fault,
@@ -627,10 +619,6 @@ impl<P: Protocol> World for Cluster<P> {
 
     fn properties() -> &'static [Property<Self>] {
         P::properties()
-    }
-
-    fn explained_violations(history: &History<Self>, at: Micros) -> &'static [&'static str] {
-        P::explained_violations(history, at)
     }
 
     fn metric(history: &History<Self>, metric: Self::Metric) -> Option<f64> {

@@ -237,28 +237,8 @@ pub trait Protocol: Clone + Debug + PartialEq + Send + Sync + 'static {
     }
 
     /// Explains the run up to `at`. See [`World::explain`](super::world::World::explain).
-    fn explain(history: &History<Cluster<Self>>, at: Micros) -> Option<Explanation> {
-        let headline = Self::outcome_at(history, at)?;
-        Some(Explanation::new(headline).violating(Self::explained_violations(history, at)))
-    }
-
-    /// Returns the violated invariants that the outcome explains. See
-    /// [`World::explained_violations`](super::world::World::explained_violations).
-    fn explained_violations(
-        _history: &History<Cluster<Self>>,
-        _at: Micros,
-    ) -> &'static [&'static str] {
-        &[]
-    }
-
-    /// Summarizes the run so far. See [`World::outcome`](super::world::World::outcome).
-    fn outcome(_cluster: &Cluster<Self>) -> Option<String> {
+    fn explain(_history: &History<Cluster<Self>>, _at: Micros) -> Option<Explanation> {
         None
-    }
-
-    /// Summarizes the run up to `at`. See [`World::outcome_at`](super::world::World::outcome_at).
-    fn outcome_at(history: &History<Cluster<Self>>, at: Micros) -> Option<String> {
-        Self::outcome(&history.world_at(at))
     }
 
     /// Returns whether a note marks a milestone, which is highlighted in the event list.
