@@ -7,7 +7,7 @@ use hb_sim::{Explanation, join_names};
 
 use super::invariants::{FRESH_READS, MONOTONIC_READS};
 use super::operations::Progress;
-use super::outcome::{Cause, Causes, Goal, Miss, Outcome, ReadResult};
+use super::outcome::{Cause, Causes, Goal, Miss, Outcome, ReadResult, Risk};
 use super::{Params, Quorum, price};
 
 impl Outcome {
@@ -127,23 +127,27 @@ fn explain_read(
             ))
             .with_callout(format!("Valid: {written} wasn’t saved when the read began."))
         }
-        ReadResult::Overlap { shared, is_guaranteed: true, acks } => {
+        ReadResult::Overlap { shared, risk: None, acks } => {
             explain_guarantee(protocol, shared, *acks)
         }
-        ReadResult::Overlap { shared, is_guaranteed: false, .. } => Explanation::new(format!(
+        ReadResult::Overlap { shared, risk: Some(risk), .. } => Explanation::new(format!(
             "Fresh this time: {} {} in both quorums, so {reader} got {value}.",
             list(protocol, shared),
             if shared.len() == 1 { "is" } else { "are" }
         ))
-        .with_callout(NO_GUARANTEE),
-        ReadResult::NoOverlap { source, was_repaired } => {
+        .with_callout(match risk {
+            Risk::DisjointQuorums => NO_GUARANTEE,
+            Risk::LostData => "Fresh, although a replica lost a saved write.",
+            Risk::Overwrite => "Fresh, but replicas don’t compare versions.",
+        }),
+        ReadResult::NoOverlap { source, was_repaired, losses } => {
             let outsider = format!("{} isn’t in the write quorum", protocol.short_name(*source));
-            Explanation::new(if *was_repaired {
+            let headline = if *was_repaired {
                 format!("Fresh anyway: {outsider}, but a repair brought it {value} in time.")
             } else {
                 format!("Fresh by luck: {outsider}, but {value} reached it in time.")
-            })
-            .with_callout(NO_GUARANTEE)
+            };
+            with_causes(protocol, headline, losses).with_callout(NO_GUARANTEE)
         }
     }
 }
@@ -205,6 +209,7 @@ fn describe_cause(protocol: &Quorum, cause: Cause, nodes: &[NodeId], value: &str
         Cause::Overwritten => format!("{names} overwrote {value} with an older write."),
         Cause::HandedOff => format!("{names} had already handed {value} off."),
         Cause::Down => format!("{names} {was} down."),
+        Cause::Paused => format!("{names} {was} paused."),
         Cause::Blocked => format!("The link{plural} with {names} {was} blocked."),
         Cause::Dropped => format!("A message was dropped on the link{plural} with {names}."),
     }

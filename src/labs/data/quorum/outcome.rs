@@ -48,9 +48,21 @@ pub(super) enum ReadResult {
     /// It overlapped the write of this version.
     Concurrent(u32),
     /// It got the latest write from members of the write quorum, which has `acks` in all.
-    Overlap { shared: Vec<NodeId>, acks: u8, is_guaranteed: bool },
+    Overlap { shared: Vec<NodeId>, acks: u8, risk: Option<Risk> },
     /// It got the latest write only from outside the write quorum, first from `source`.
-    NoOverlap { source: NodeId, was_repaired: bool },
+    /// `losses` has the members of its quorum that had stored the write, and no longer did.
+    NoOverlap { source: NodeId, was_repaired: bool, losses: Causes },
+}
+
+/// Why a read could miss an acknowledged write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Risk {
+    /// The quorums don't have to overlap.
+    DisjointQuorums,
+    /// An acknowledged write has been on fewer than W replicas.
+    LostData,
+    /// A late message with an older version would replace it.
+    Overwrite,
 }
 
 /// A version that no member of a read quorum had when it answered.
@@ -88,6 +100,8 @@ pub(super) enum Cause {
     HandedOff,
     /// A message arrived while it was down.
     Down,
+    /// It was paused when the client timed out.
+    Paused,
     /// A message to or from it met a blocked link.
     Blocked,
     /// A message to or from it was dropped.
@@ -165,20 +179,26 @@ impl Records<'_> {
             progress => progress,
         };
 
-        let mut causes = self.lost_messages(operation);
+        let mut causes = self.missing_replies(operation);
         causes
             .retain(|node, _| progress != Progress::Crashed && tally.version_from(*node).is_none());
         Outcome::Unfinished { client, goal, count: tally.count(), progress, causes }
     }
 
-    /// Returns why an operation's requests and replies were lost, up to any timeout.
-    fn lost_messages(&self, operation: &Operation) -> Causes {
+    /// Returns why an operation's replies didn't arrive, up to any timeout.
+    fn missing_replies(&self, operation: &Operation) -> Causes {
         let client = operation.client;
         let mut causes = Causes::new();
-        for event in
-            self.history.events_until(self.at).skip(self.history.count_until(operation.invoked_at))
-        {
+        let entries = self.history.entries_until(self.at).iter();
+        for entry in entries.skip(self.history.count_until(operation.invoked_at)) {
+            let event = &entry.event;
             if event.node == client && matches!(event.note, Some(Note::TimedOut(_))) {
+                let world = self.history.world_at(entry.at);
+                for (_, node) in world.protocol().replicas() {
+                    if world.status(node) == Status::Paused {
+                        causes.entry(node).or_insert(Cause::Paused);
+                    }
+                }
                 break;
             }
             if let EventKind::Lost(envelope, reason) = &event.kind
@@ -228,12 +248,26 @@ impl Records<'_> {
             && let Some((source, answered_at)) = sources.pop_first()
         {
             let was_repaired = self.fate(write.version, source, answered_at) == Fate::Repaired;
-            return ReadResult::NoOverlap { source, was_repaired };
+            let mut losses = self.miss(read, write).causes;
+            losses.retain(|_, cause| matches!(cause, Cause::Wiped | Cause::Overwritten));
+            return ReadResult::NoOverlap { source, was_repaired, losses };
         }
 
-        let has_lost_data = self.history.is_violated(STORED_ON_QUORUM, self.at);
-        let is_guaranteed = self.world.protocol().params().promises_fresh_reads() && !has_lost_data;
-        ReadResult::Overlap { shared, acks: write.quorum.count(), is_guaranteed }
+        ReadResult::Overlap { shared, acks: write.quorum.count(), risk: self.risk(write) }
+    }
+
+    fn risk(&self, write: &Operation) -> Option<Risk> {
+        let params = self.world.protocol().params();
+        if !params.quorums_overlap() {
+            return Some(Risk::DisjointQuorums);
+        }
+        if self.history.is_violated(STORED_ON_QUORUM, self.at) {
+            return Some(Risk::LostData);
+        }
+
+        // Only a write-back can send the initial version to a replica.
+        let can_send_older = write.version > 1 || params.write_back;
+        (can_send_older && !params.compare_versions).then_some(Risk::Overwrite)
     }
 
     fn miss(&self, read: &Operation, write: &Operation) -> Miss {

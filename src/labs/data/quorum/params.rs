@@ -97,9 +97,9 @@ impl Params {
         }
     }
 
-    /// Returns whether no read can miss an acknowledged write, unless a replica loses its data.
-    pub fn promises_fresh_reads(&self) -> bool {
-        self.w + self.r > self.n && !self.sloppy && self.compare_versions
+    /// Returns whether every read quorum shares a replica with every write quorum.
+    pub fn quorums_overlap(&self) -> bool {
+        self.w + self.r > self.n && !self.sloppy
     }
 }
 

@@ -79,7 +79,9 @@ fn check_causes(sample: &QuorumSample<'_>) {
                     assert!(shared.iter().all(|node| senders.contains(node)));
                 }
             }
-            ReadResult::NoOverlap { source, was_repaired } => {
+            ReadResult::NoOverlap { source, was_repaired, losses } => {
+                assert_recorded(losses, write);
+
                 let mut stores = arrivals().filter(|(envelope, note)| {
                     envelope.to == source
                         && matches!(note, Some(Note::Stored(..) | Note::HintStored(..)))
@@ -101,6 +103,7 @@ fn check_causes(sample: &QuorumSample<'_>) {
 fn shows(event: &Event<Quorum>, cause: Cause, node: NodeId, operation: &Operation) -> bool {
     match (cause, &event.kind, &event.note) {
         (Cause::Wiped, EventKind::Crashed { kept_memory: false }, _)
+        | (Cause::Paused, EventKind::Paused, _)
         | (Cause::Overwritten, _, Some(Note::OverwroteNewer(..)))
         | (Cause::HandedOff, _, Some(Note::HintDeleted(..))) => event.node == node,
         (_, EventKind::Lost(envelope, reason), _) => {
@@ -125,7 +128,7 @@ fn check_safety(sample: &QuorumSample<'_>) {
         event.node > CLIENTS && event.kind == EventKind::Crashed { kept_memory: false }
     });
 
-    if params.promises_fresh_reads() && !was_wiped {
+    if params.quorums_overlap() && params.compare_versions && !was_wiped {
         assert!(holds(FRESH_READS) && holds(STORED_ON_QUORUM));
         assert!(holds(MONOTONIC_READS) || !params.write_back);
     }

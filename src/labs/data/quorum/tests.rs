@@ -354,3 +354,25 @@ fn non_wars_run_uses_seed_batch() {
 
     assert_eq!((batch.done(), batch.results().plots.len()), (3, LAB.metrics.len()));
 }
+
+#[test]
+fn overlap_is_a_guarantee_unless_an_older_version_can_overwrite() {
+    let link = format!("{STEADY};w=3;r=2;compare=off");
+    assert!(headline(&link).starts_with("Fresh, because 3 + 2 > 3"));
+
+    let callout = explanation_of(&format!("{link};writes=2")).callout;
+    assert_eq!(callout.unwrap(), "Fresh, but replicas don’t compare versions.");
+}
+
+#[test]
+fn a_timeout_names_a_pause_that_has_ended() {
+    let text = headline(&format!("{STEADY};w=3;timeout=50ms;do=2ms:pause:n4,90ms:resume:n4"));
+    assert!(text.ends_with("A was paused."), "{text}");
+}
+
+#[test]
+fn a_lucky_read_says_why_the_overlap_did_not_help() {
+    let actions = "50ms:crash:n4,55ms:restart:n4,56ms:crash-keep:n5,60ms:read:n2";
+    let text = headline(&format!("{STEADY};w=2;r=2;reads=0;do={actions}"));
+    assert!(text.ends_with("reached it in time. A lost it in a crash."), "{text}");
+}
