@@ -64,6 +64,10 @@ fn describe(outcome: &Outcome) -> Explanation {
             Explanation::new(format!("{result} {}.", Vec::from_iter(clauses).join(", and ")))
                 .with_callout(format!("Requests failed at {total} servers."))
         }
+        Finding::Overloaded => {
+            Explanation::new(format!("{result} The traffic is more than the servers can handle."))
+                .with_callout("Too much traffic: no policy can keep up.")
+        }
         Finding::Herd { server } => {
             in_pool(format!("an old load report sent a herd to {}", name(server)))
                 .with_callout("Requests follow an old report into the same queue.")

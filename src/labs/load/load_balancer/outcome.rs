@@ -61,6 +61,8 @@ pub(super) enum Finding {
     ReturnsErrors { server: usize },
     /// More than one server failed requests.
     SeveralFailed { crashed: BTreeSet<usize>, erring: BTreeSet<usize> },
+    /// There's a backlog and no spare server, under more traffic than any policy could serve.
+    Overloaded,
     /// A server's queue holds a burst of requests that all went by one load report.
     Herd { server: usize },
     /// Round robin has backed up a slow server, while another server has no queue.
@@ -175,7 +177,8 @@ fn several_failed(sources: &[FailureSource]) -> Finding {
 /// Finds a pool's longest queue, if it's backed up now or was before the pool drained.
 fn backlog(pool: &Pool<'_>) -> Option<Finding> {
     if let Some(queue) = pool.shared_queue.as_ref().filter(|queue| pool.is_backed_up(queue)) {
-        return Some(Finding::Backlog { server: None, queued: queue.queued });
+        let backlog = Finding::Backlog { server: None, queued: queue.queued };
+        return Some(if pool.is_overloaded { Finding::Overloaded } else { backlog });
     }
     if pool.has_drained() {
         let worst = pool.servers.iter().max_by_key(|server| server.longest_queue)?;
@@ -190,12 +193,16 @@ fn backlog(pool: &Pool<'_>) -> Option<Finding> {
     // If every server has a queue, no policy could have avoided one.
     let has_spare_server =
         pool.servers.iter().any(|other| other.trouble.is_none() && other.instance.queued == 0);
+    let are_all_backed_up = pool.servers.iter().all(|other| pool.is_backed_up(&other.instance));
+    let can_blame_report = pool.report_age.is_some() && !are_all_backed_up;
+
     Some(match pool.policy {
+        _ if pool.is_overloaded && !has_spare_server => Finding::Overloaded,
         Policy::RoundRobin if has_spare_server && worst.is_slow() => {
             Finding::SlowServerKeepsTurn { server }
         }
         Policy::RoundRobin | Policy::Random if has_spare_server => Finding::QueueIgnored { server },
-        _ if pool.report_age.is_some() && holds_herd(pool, worst) => Finding::Herd { server },
+        _ if can_blame_report && holds_herd(pool, worst) => Finding::Herd { server },
         _ => Finding::Backlog { server: Some(server), queued: worst.instance.queued },
     })
 }

@@ -61,6 +61,10 @@ pub(super) struct Server {
 pub(super) struct Pool<'a> {
     pub policy: Policy,
     pub snapshot: Snapshot<'a>,
+    /// The number of load balancers that share its servers.
+    pub balancers: usize,
+    /// Whether the traffic is more than its servers could handle even at full speed.
+    pub is_overloaded: bool,
     /// Every server, by index.
     pub servers: Vec<Server>,
     /// The load balancer, if the requests wait there.
@@ -110,10 +114,14 @@ impl<'a> Pool<'a> {
         let since_report = at.0.saturating_sub(1).checked_rem(report_interval.0);
         let report_age = since_report.filter(|_| uses_load).map(|age| Micros(age + 1));
 
+        let work_per_second =
+            lab.config.get(params::WORK).0 * u64::from(lab.config.get(params::RATE));
         let samples_few = policy == Policy::PowerOfChoices && lab.config.get(params::CHOICES) <= 2;
         Self {
             policy,
             snapshot,
+            balancers,
+            is_overloaded: work_per_second > size as u64 * 1_000_000,
             servers,
             shared_queue,
             report_age,

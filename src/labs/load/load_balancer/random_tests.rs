@@ -115,6 +115,7 @@ fn check_causes(sample: &Sample<'_, World>, outcome: &Outcome) {
         }
         // The rest name no fault, so they must not stand in for one that has failed requests.
         _ if so_far.sum(Scope::Overall, Stats::failed) > 0 => false,
+        Finding::Overloaded => peak_queue(Scope::Overall) > 1,
         Finding::Herd { server } => {
             let size = recording.nodes(SERVER).count() as u64;
             let mut arrivals = so_far.series(scope(server)).zip(so_far.series(Scope::Overall));

@@ -122,7 +122,7 @@ fn a_crash_after_the_last_arrival_only_loses_work() {
 fn overload_is_not_blamed_on_the_policy_or_the_load_report() {
     for policies in ["bottom=round-robin", "top=least-connections;reports=50ms"] {
         let finding = finding(&format!("{policies};slow=1;work=500ms;length=2s;at=end"));
-        assert!(matches!(finding, Finding::Backlog { .. }), "{policies}: {finding:?}");
+        assert!(matches!(finding, Finding::Overloaded), "{policies}: {finding:?}");
     }
 }
 
@@ -130,4 +130,11 @@ fn overload_is_not_blamed_on_the_policy_or_the_load_report() {
 fn a_slowdown_is_mentioned_after_it_has_left_the_picture() {
     let headline = explanation_of("do=200ms:restore:n4;at=end").headline;
     assert!(headline.contains("Server D ran slowly earlier."), "{headline}");
+}
+
+#[test]
+fn overload_outranks_a_herd() {
+    let link = "top=least-connections;bottom=power-of-choices;reports=1s;servers=10;work=300ms;\
+                rate=90;length=15s;at=end";
+    assert_eq!(explanation_of(link).callout.unwrap(), "Too much traffic: no policy can keep up.");
 }

@@ -103,6 +103,9 @@ impl Painter<'_> {
                 let age = format!("{:.1} s old", age.0 as f64 / 1e6);
                 ([canvas.pick("report", "load report").to_owned(), age], Tone::Gold)
             }
+            None if self.pool.balancers > 1 => {
+                (["balancer".to_owned(), format!("× {}", self.pool.balancers)], Tone::Purple)
+            }
             None => (["load".to_owned(), "balancer".to_owned()], Tone::Purple),
         };
         for (row, line) in lines.into_iter().enumerate() {

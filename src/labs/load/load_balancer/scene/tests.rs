@@ -107,3 +107,9 @@ fn a_large_pool_shows_the_servers_that_have_faults() {
     assert!(scene.text_of("left/server/0").is_some());
     assert_eq!(scene.text_of("left/troubles").unwrap(), "A: crashed, T: slow");
 }
+
+#[test]
+fn several_balancers_are_counted() {
+    let scene = scene_of("scenario=fast-errors;length=2s;balancers=3");
+    assert_eq!(scene.text_of("left/balancer/1").unwrap(), "× 3");
+}

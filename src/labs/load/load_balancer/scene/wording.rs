@@ -58,7 +58,11 @@ pub(super) fn description(explanation: &Explanation, pools: &[Pool<'_>]) -> Stri
 
     for pool in pools {
         let policy = pool.name().to_lowercase();
-        sentences.push(format!("A load balancer uses {policy} for {} servers.", pool.size()));
+        let subject = match pool.balancers {
+            1 => "A load balancer uses".to_owned(),
+            count => format!("{count} load balancers use"),
+        };
+        sentences.push(format!("{subject} {policy} for {} servers.", pool.size()));
         if let Some(queue) = &pool.shared_queue {
             sentences.push(format!("Its queue holds {}.", queue.queued));
         }
