@@ -3,7 +3,9 @@
 use super::message::{FIRST_ORDER, Message, Operation, Response, SagaEvent, SagaId};
 use super::note::Note;
 use super::orders::{self, SagaStatus, records, services};
-use super::outcome::{Blocker, Cause, Outcome, Progress, Repeat, RepeatCause, Rescue, Silence};
+use super::outcome::{
+    Blocker, Cause, Outcome, Progress, Reason, Repeat, RepeatCause, Rescue, Silence,
+};
 use super::protocol::{COORDINATOR, Node, Saga, step_of};
 use super::saga_log::{AbandonReason, Entry};
 use super::service::{Record, RequestResult, Service};
@@ -58,19 +60,41 @@ impl<'a> Evidence<'a> {
 
     fn several_orders(self) -> Option<Outcome> {
         let orders = orders::placed_orders(self.world);
-        let summarize = |saga| (saga, orders::status(self.world, saga), self.cause(saga));
+        let summarize = |saga| (saga, orders::status(self.world, saga), self.reason(saga));
         (orders.len() > 1)
             .then(|| Outcome::SeveralOrders(orders.into_iter().map(summarize).collect()))
     }
 
+    fn reason(self, saga: SagaId) -> Option<Reason> {
+        match orders::status(self.world, saga) {
+            SagaStatus::Committed => None,
+            SagaStatus::Compensated => self.cause(saga).map(Reason::TurnedBack),
+            SagaStatus::Stuck => self.blocker(saga).map(Reason::Stuck),
+            SagaStatus::Running if !self.is_received(saga) => Some(Reason::NotReceived),
+            SagaStatus::Running => match self.standstill(saga)? {
+                Progress::Stalled(step) => Some(Reason::Stalled(step)),
+                _ => None,
+            },
+        }
+    }
+
+    fn is_received(self, order: SagaId) -> bool {
+        self.notes().any(|note| match *note {
+            Note::OrderAccepted(saga) | Note::Logged(Entry::Begin(saga), _) => saga == order,
+            _ => false,
+        })
+    }
+
+    fn blocker(self, saga: SagaId) -> Option<Blocker> {
+        self.stuck_command(saga).or_else(|| self.dead_letter(saga))
+    }
+
     fn only_order(self) -> Outcome {
-        let is_acceptance =
-            |note: &Note| matches!(note, Note::OrderAccepted(_) | Note::Logged(Entry::Begin(_), _));
-        if !self.notes().any(is_acceptance) {
+        if !self.is_received(FIRST_ORDER) {
             let has_given_up = self.notes().any(|note| matches!(note, Note::GaveUp(_)));
             return Outcome::NotReceived { has_given_up };
         }
-        if let Some(blocker) = self.stuck_command().or_else(|| self.dead_letter()) {
+        if let Some(blocker) = self.blocker(FIRST_ORDER) {
             return Outcome::Stuck(blocker);
         }
 
@@ -85,7 +109,7 @@ impl<'a> Evidence<'a> {
             },
             SagaStatus::Running | SagaStatus::Stuck => Outcome::Running {
                 done: self.steps_where(Record::is_in_effect).collect(),
-                progress: self.standstill().or_else(|| self.activity()),
+                progress: self.standstill(FIRST_ORDER).or_else(|| self.activity()),
             },
         }
     }
@@ -136,7 +160,10 @@ impl<'a> Evidence<'a> {
         let mut events = self.events.iter().map(|entry| &entry.event);
         let latest = events.rfind(|event| {
             send_time(event, (saga, step, op)).is_some_and(|sent| sent >= attempt.at)
-        })?;
+        });
+        let Some(latest) = latest else {
+            return self.is_paused(step).then_some(Silence::ServicePaused);
+        };
 
         match (&latest.kind, &latest.note) {
             (EventKind::Lost(..), _) if latest.node == COORDINATOR => Some(Silence::ReplyLost),
@@ -148,6 +175,16 @@ impl<'a> Evidence<'a> {
             }
             _ => None,
         }
+    }
+
+    /// Returns whether the events leave a step's service paused.
+    fn is_paused(self, step: u8) -> bool {
+        let events = self.events.iter().filter(|entry| step_of(entry.event.node) == Some(step));
+        events.fold(false, |is_paused, entry| match entry.event.kind {
+            EventKind::Paused => true,
+            EventKind::Resumed(_) | EventKind::Crashed { .. } => false,
+            _ => is_paused,
+        })
     }
 
     /// Compares the first two commands for an operation that succeeded. A choreography's events
@@ -190,14 +227,15 @@ impl<'a> Evidence<'a> {
     }
 
     /// Returns the command that the orchestrator has handed to an operator.
-    fn stuck_command(self) -> Option<Blocker> {
-        orders::log(self.world).filter(|log| log.is_stuck(FIRST_ORDER))?;
-        let (step, op) = self.command()?;
-        let earlier = self.before(|note| matches!(note, Note::DeadLettered(..)))?;
-        let silence = earlier.silence(FIRST_ORDER, step, op);
+    fn stuck_command(self, saga: SagaId) -> Option<Blocker> {
+        orders::log(self.world).filter(|log| log.is_stuck(saga))?;
+        let (step, op) = self.command(saga)?;
+        let earlier =
+            self.before(|note| matches!(note, Note::DeadLettered(order, ..) if *order == saga))?;
+        let silence = earlier.silence(saga, step, op);
 
         let service = services(self.world).find(|service| service.step == step)?;
-        let record = service.records.get(&FIRST_ORDER);
+        let record = service.records.get(&saga);
         if silence.is_none() && record.is_some_and(has_failed_compensation) {
             return Some(self.failed_compensation(service));
         }
@@ -206,12 +244,14 @@ impl<'a> Evidence<'a> {
     }
 
     /// Returns what a service in an unfinished choreography has handed to an operator.
-    fn dead_letter(self) -> Option<Blocker> {
-        if orders::status(self.world, FIRST_ORDER) != SagaStatus::Stuck {
+    fn dead_letter(self, order: SagaId) -> Option<Blocker> {
+        if orders::status(self.world, order) != SagaStatus::Stuck {
             return None;
         }
-        if let Some(service) = services(self.world).find(|service| !service.dead_letters.is_empty())
-        {
+
+        let has_given_up =
+            |service: &&Service| service.dead_letters.iter().any(|(saga, _)| *saga == order);
+        if let Some(service) = services(self.world).find(has_given_up) {
             return Some(self.failed_compensation(service));
         }
 
@@ -221,7 +261,7 @@ impl<'a> Evidence<'a> {
             outboxes.any(|outbox| outbox.dead_letters.contains(&letter))
         };
         self.notes().rev().find_map(|note| match *note {
-            Note::Undelivered(saga, event) if is_dead((saga, event)) => {
+            Note::Undelivered(saga, event) if saga == order && is_dead((saga, event)) => {
                 Some(Blocker::Unacknowledged(event))
             }
             _ => None,
@@ -237,7 +277,7 @@ impl<'a> Evidence<'a> {
     }
 
     /// Returns why the order can't move, if it can't.
-    fn standstill(self) -> Option<Progress> {
+    fn standstill(self, saga: SagaId) -> Option<Progress> {
         let world = self.world;
         if orders::log(world).is_some() {
             let status = world.status(COORDINATOR);
@@ -249,8 +289,8 @@ impl<'a> Evidence<'a> {
             return None;
         }
 
-        let hung = self.steps_where(is_hung).next();
-        hung.map(Progress::Stalled).or_else(|| {
+        let hung = services(world).find(|service| service.records.get(&saga).is_some_and(is_hung));
+        hung.map(|service| Progress::Stalled(service.step)).or_else(|| {
             let mut stopped =
                 (1..).zip(world.members()).filter(|(_, member)| member.status != Status::Up);
             let (node, member) = stopped.find(|(_, member)| member.state.has_unfinished_work())?;
@@ -270,15 +310,15 @@ impl<'a> Evidence<'a> {
             return Some(Progress::TurnedBack(cause));
         }
 
-        let (step, op) = self.command()?;
+        let (step, op) = self.command(FIRST_ORDER)?;
         let is_slow = services(self.world)
             .any(|service| service.step == step && service.late_responses.contains(&FIRST_ORDER));
         Some(if is_slow { Progress::Unannounced(step) } else { Progress::AwaitingReply(step, op) })
     }
 
     /// Returns the orchestrator's outstanding command.
-    fn command(self) -> Option<(u8, Operation)> {
-        orders::log(self.world)?.position(FIRST_ORDER, self.world.protocol().params())?.command()
+    fn command(self, saga: SagaId) -> Option<(u8, Operation)> {
+        orders::log(self.world)?.position(saga, self.world.protocol().params())?.command()
     }
 
     fn steps_where(self, matches: fn(&Record) -> bool) -> impl Iterator<Item = u8> {

@@ -9,7 +9,9 @@ use super::invariants::{
 use super::message::Operation::{Compensate, Execute};
 use super::message::SagaId;
 use super::orders::SagaStatus;
-use super::outcome::{Blocker, Cause, Outcome, Progress, Repeat, RepeatCause, Rescue, Silence};
+use super::outcome::{
+    Blocker, Cause, Outcome, Progress, Reason, Repeat, RepeatCause, Rescue, Silence,
+};
 use super::params::SagaKind;
 use super::protocol::{COORDINATOR, Saga, service_node};
 use super::service::Record;
@@ -113,15 +115,51 @@ impl Words<'_> {
         .with_callout(format!("{} undid a step that never ran.", capitalize(&self.service(step))))
     }
 
-    fn several_orders(self, orders: &[(SagaId, SagaStatus, Option<Cause>)]) -> Explanation {
-        let sentences = orders.iter().map(|&(saga, status, cause)| match (status, cause) {
-            (SagaStatus::Running, _) => format!("Order {saga} is unfinished."),
-            (SagaStatus::Compensated, Some(cause)) => {
-                format!("Order {saga} is compensated, because {}.", self.cause(cause))
-            }
-            _ => format!("Order {saga} is {}.", status.label()),
+    /// Gives one sentence to each run of orders that fared the same.
+    fn several_orders(self, orders: &[(SagaId, SagaStatus, Option<Reason>)]) -> Explanation {
+        let states = Vec::from_iter(
+            orders.iter().map(|&(saga, status, reason)| (saga, self.order_state(status, reason))),
+        );
+        let groups = states.chunk_by(|(_, state), (_, next)| state == next);
+
+        let sentences = groups.filter_map(|group| {
+            let (_, state) = group.first()?;
+            let numbers = Vec::from_iter(group.iter().map(|(saga, _)| saga.to_string()));
+            let (noun, verb) = if group.len() == 1 { ("Order", "is") } else { ("Orders", "are") };
+            Some(format!("{noun} {} {verb} {state}.", join_names(&numbers)))
         });
         Explanation::new(Vec::from_iter(sentences).join(" "))
+    }
+
+    /// Completes a sentence that starts with “Order 1 is.”
+    fn order_state(self, status: SagaStatus, reason: Option<Reason>) -> String {
+        let label = if status == SagaStatus::Running { "unfinished" } else { status.label() };
+        let clause = match reason {
+            None => return label.to_owned(),
+            Some(Reason::NotReceived) => return "placed, but not received".to_owned(),
+            Some(Reason::Stalled(step)) => self.silence(step, Silence::Hung),
+            Some(Reason::Stuck(blocker)) => self.blocker(blocker),
+            Some(Reason::TurnedBack(cause)) => self.cause(cause),
+        };
+        format!("{label}, because {clause}")
+    }
+
+    /// Writes a blocker as a clause of a headline.
+    fn blocker(self, blocker: Blocker) -> String {
+        match blocker {
+            Blocker::NeedsRepair { step, .. } | Blocker::NeedsRetry { step, .. } => {
+                format!("{} failed with no retries left", self.protocol.quoted_op(step, Compensate))
+            }
+            Blocker::Unanswered { step, op, silence, .. } => {
+                let request = self.protocol.quoted_op(step, op);
+                format!("{request} timed out{}", self.aside(step, silence))
+            }
+            Blocker::Unacknowledged(event) => format!(
+                "“{}” got no acknowledgment from {}",
+                self.protocol.event_label(event),
+                self.protocol.name(self.protocol.subscriber(event)),
+            ),
+        }
     }
 
     fn not_received(self, has_given_up: bool) -> Explanation {
@@ -320,6 +358,7 @@ impl Words<'_> {
     fn silence(self, step: u8, silence: Silence) -> String {
         match silence {
             Silence::ServiceDown => format!("{} was down", self.service(step)),
+            Silence::ServicePaused => format!("{} was paused", self.service(step)),
             Silence::RequestLost => "the request was lost".to_owned(),
             Silence::Hung => format!("{} hung", self.service(step)),
             Silence::Slow => "the reply was slow".to_owned(),

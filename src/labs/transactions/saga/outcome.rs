@@ -21,8 +21,8 @@ pub(super) enum Outcome {
     UndoneWithoutStep { step: u8, balance: i64, due: i64 },
     /// One order was rejected for lack of an item that another later released.
     DirtyRead { rejected: SagaId, holder: SagaId },
-    /// The status of each order, and why it turned back.
-    SeveralOrders(Vec<(SagaId, SagaStatus, Option<Cause>)>),
+    /// The status of each order, and the reason for it.
+    SeveralOrders(Vec<(SagaId, SagaStatus, Option<Reason>)>),
     /// The coordinator has no record of the order.
     NotReceived { has_given_up: bool },
     /// The order is unfinished, with these steps in effect.
@@ -33,6 +33,16 @@ pub(super) enum Outcome {
     Committed { paid: i64, rescue: Option<Rescue> },
     /// The order turned back, and these steps were undone in this order.
     Compensated { cause: Option<Cause>, undone: Vec<u8>, rescue: Option<Rescue> },
+}
+
+/// Why one of several orders hasn't committed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Reason {
+    NotReceived,
+    /// This step's service hung, and nothing is waiting for it.
+    Stalled(u8),
+    Stuck(Blocker),
+    TurnedBack(Cause),
 }
 
 /// A request that arrived after its operation had taken effect.
@@ -65,6 +75,7 @@ pub(super) enum Cause {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Silence {
     ServiceDown,
+    ServicePaused,
     RequestLost,
     Hung,
     Slow,

@@ -9,7 +9,9 @@ use super::Operation::{Compensate, Execute};
 use super::invariants::ISOLATION;
 use super::message::{FIRST_ORDER, Message, Response, SagaId};
 use super::orders::{SagaStatus, placed_orders};
-use super::outcome::{Blocker, Cause, Outcome, Progress, Repeat, RepeatCause, Rescue, Silence};
+use super::outcome::{
+    Blocker, Cause, Outcome, Progress, Reason, Repeat, RepeatCause, Rescue, Silence,
+};
 use super::params::STOCK_STEP;
 use super::protocol::{CLIENT, COORDINATOR, service_node};
 use super::saga_log::{AbandonReason, Entry, Position};
@@ -80,9 +82,15 @@ fn check_causes(sample: &SagaSample<'_>, outcome: &Outcome) {
             Trace::new(sample, rejected).has_result(STOCK_STEP, Execute, RequestResult::SoldOut)
                 && Trace::new(sample, holder).effects(STOCK_STEP, Compensate) > 0
         }
-        Outcome::SeveralOrders(ref orders) => orders.iter().all(|&(saga, status, cause)| {
-            status != SagaStatus::Compensated
-                || Trace::new(sample, saga).until_closed().shows_cause(cause.unwrap())
+        Outcome::SeveralOrders(ref orders) => orders.iter().all(|&(saga, status, reason)| {
+            let trace = Trace::new(sample, saga);
+            match reason {
+                None => matches!(status, SagaStatus::Running | SagaStatus::Committed),
+                Some(Reason::NotReceived) => trace.results(STOCK_STEP, Execute).is_empty(),
+                Some(Reason::Stalled(step)) => trace.has_result(step, Execute, RequestResult::Hung),
+                Some(Reason::Stuck(blocker)) => trace.shows_blocker(blocker),
+                Some(Reason::TurnedBack(cause)) => trace.until_closed().shows_cause(cause),
+            }
         }),
         Outcome::NotReceived { .. } => first.results(STOCK_STEP, Execute).is_empty(),
         Outcome::Running { ref done, progress } => {
@@ -217,6 +225,9 @@ impl<'a> Trace<'a> {
         silence.is_none_or(|silence| match silence {
             Silence::ServiceDown => {
                 losses_to(service_node(step)).any(|reason| reason == DropReason::Down)
+            }
+            Silence::ServicePaused => {
+                self.events_at(service_node(step)).any(|event| event.kind == EventKind::Paused)
             }
             Silence::RequestLost => losses_to(service_node(step)).next().is_some(),
             Silence::ReplyLost => losses_to(COORDINATOR).next().is_some(),

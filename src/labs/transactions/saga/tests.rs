@@ -350,7 +350,7 @@ fn a_repair_is_named_for_what_is_broken() {
 #[test]
 fn a_timeout_is_not_blamed_on_an_earlier_attempt() {
     let run = "retries=1;do=35ms:drop:m5,50ms:pause:n4,250ms:resume:n4";
-    assert!(headline(run).starts_with("“book hotel” timed out, so"));
+    assert!(headline(run).starts_with("“book hotel” timed out (hotel was paused), so"));
 }
 
 #[test]
@@ -360,4 +360,23 @@ fn a_resent_event_is_not_blamed_on_the_network() {
         explanation_of(run).callout.unwrap(),
         "The repeat has the same ID, so it’s ignored."
     );
+}
+
+#[test]
+fn each_of_several_orders_has_its_own_reason() {
+    let both_stuck =
+        "Orders 1 and 2 are stuck, because “cancel hotel” failed with no retries left.";
+    for (run, ending) in [
+        ("c2=fails;do=30ms:order:n1", both_stuck),
+        ("style=choreography;c2=fails;do=30ms:order:n1", both_stuck),
+        (
+            "c2=fails;do=600ms:crash:n3,610ms:order:n1",
+            "left. Order 2 is stuck, because “cancel flight” timed out (flight was down).",
+        ),
+        ("do=600ms:crash:n2,610ms:order:n1", "Order 2 is placed, but not received."),
+        ("scenario=silent-stall;do=30ms:order:n1", " hung."),
+    ] {
+        let text = headline(run);
+        assert!(text.ends_with(ending), "{run}: {text}");
+    }
 }

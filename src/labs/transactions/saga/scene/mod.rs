@@ -36,7 +36,7 @@ use super::protocol::{CLIENT, COORDINATOR, service_node};
 use super::saga_log::Entry;
 
 /// The color of the orchestrator, and of a request to run a step.
-const REQUEST: Tone = Tone::Blue;
+const REQUEST: Tone = Tone::Ink;
 /// The color of a step that took effect.
 const DONE: Tone = Tone::Green;
 /// The color of compensations.
