@@ -6,7 +6,7 @@ use hb_service_views::format;
 use hb_sim::Explanation;
 use hb_sim::prose::{capitalize, format_thousands, join_names, machine_letter};
 
-use super::invariants::FEW_ERRORS;
+use super::invariants::{FEW_ERRORS, MAX_ERROR_RATE};
 use super::outcome::{Finding, Outcome, PoolResult};
 use super::params::Policy;
 use super::world::SERVER;
@@ -107,6 +107,17 @@ fn names(servers: &BTreeSet<usize>) -> String {
     format!("{role} {}", join_names(&letters))
 }
 
+/// Formats an error rate, without rounding one that exceeds the limit down to the limit.
+pub(super) fn format_error_rate(rate: f64) -> String {
+    let rounded = format::error_rate(rate);
+    if rate <= MAX_ERROR_RATE || rounded != format::error_rate(MAX_ERROR_RATE) {
+        return rounded;
+    }
+
+    let [precise, limit] = [rate, MAX_ERROR_RATE].map(|share| format!("{:.1}%", share * 100.0));
+    if precise == limit { format!("over {rounded}") } else { precise }
+}
+
 fn count(requests: usize) -> String {
     format_thousands(requests as u64)
 }
@@ -120,7 +131,7 @@ fn result(outcome: &Outcome) -> String {
     if pools.iter().any(|pool| pool.error_rate.is_some()) {
         let period = if outcome.is_finished { "Over the whole run" } else { "So far" };
         let rates = list(|pool| {
-            let rate = format::error_rate(pool.error_rate.unwrap_or_default());
+            let rate = format_error_rate(pool.error_rate.unwrap_or_default());
             format!("{rate} with {}", pool.policy_name)
         });
         return format!("{period}, the error rate is {rates}.");

@@ -12,7 +12,7 @@ type World = ServiceWorld<LoadBalancer>;
 /// The ID of the invariant that limits failures.
 pub(super) const FEW_ERRORS: &str = "few-errors";
 /// The largest share of failed requests that counts as contained.
-const MAX_ERROR_RATE: f64 = 0.01;
+pub(super) const MAX_ERROR_RATE: f64 = 0.01;
 
 // Outlier ejection needs a few failures before it acts, so only the whole run's share is checked.
 pub(super) const ALL: &[Property<World>] = &[Property::new(FEW_ERRORS, "Errors are contained")

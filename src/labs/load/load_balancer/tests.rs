@@ -138,3 +138,9 @@ fn overload_outranks_a_herd() {
                 rate=90;length=15s;at=end";
     assert_eq!(explanation_of(link).callout.unwrap(), "Too much traffic: no policy can keep up.");
 }
+
+#[test]
+fn an_error_rate_over_the_limit_is_not_rounded_to_it() {
+    let rates = [0.01, 0.0102, 0.013, 0.25].map(super::explanation::format_error_rate);
+    assert_eq!(rates, ["1%", "over 1%", "1.3%", "25%"]);
+}

@@ -5,7 +5,7 @@ use hb_service_views::format;
 use hb_sim::prose::machine_letter;
 use hb_sim::{Explanation, Micros};
 
-use crate::load_balancer::explanation::name;
+use crate::load_balancer::explanation::{format_error_rate, name};
 use crate::load_balancer::pool::{Pool, Trouble};
 
 /// Returns a word for what is wrong with a server.
@@ -36,7 +36,7 @@ pub(super) fn latency(latency: Option<Micros>) -> String {
 /// Sums up what a pool's clients have seen, once they have seen anything.
 pub(super) fn result(pool: &Pool<'_>, canvas: Canvas) -> Option<String> {
     if let Some(rate) = pool.error_rate() {
-        return Some(format!("{} fail", format::error_rate(rate)));
+        return Some(format!("{} fail", format_error_rate(rate)));
     }
     let mean = format::duration(pool.results.latency.mean()?);
     let label = if pool.is_finished() && !pool.has_drained() {

@@ -9,7 +9,7 @@ use super::{DONE, FAILED, UNDONE};
 use crate::saga::Saga;
 use crate::saga::message::FIRST_ORDER;
 use crate::saga::orders::{self, SagaStatus};
-use crate::saga::outcome::{Outcome, Progress};
+use crate::saga::outcome::{Outcome, Progress, Reason};
 
 /// Returns the numbers as of `at`.
 pub fn stats(history: &History<Cluster<Saga>>, at: Micros) -> Vec<Stat> {
@@ -33,6 +33,15 @@ fn order_status(world: &Cluster<Saga>, outcome: &Outcome) -> Stat {
     };
     if let Some(problem) = problem {
         return Stat::new(if has_several_orders { "Orders" } else { "Order" }, problem, FAILED);
+    }
+
+    if let Outcome::SeveralOrders(orders) = outcome {
+        let stalled =
+            orders.iter().find(|(_, _, reason)| matches!(reason, Some(Reason::Stalled(_))));
+        if let Some((order, ..)) = stalled {
+            let label = if *order == FIRST_ORDER { "Order 1" } else { "Later order" };
+            return Stat::new(label, "Stalled", FAILED);
+        }
     }
 
     let label = if has_several_orders { "Order 1" } else { "Order" };

@@ -227,3 +227,9 @@ fn the_order_in_the_headline_keeps_its_row() {
     let link = "scenario=last-item;do=200ms:order:n1;at=end";
     assert_eq!(texts(link, ["inventory/row/1"]), ["#2 ✗ Sold out"]);
 }
+
+#[test]
+fn a_stalled_order_among_several_is_not_running() {
+    let history = simulate("scenario=silent-stall;do=30ms:order:n1");
+    assert_eq!(stats(&history, history.end())[0].value, "Stalled");
+}
