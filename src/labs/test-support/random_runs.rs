@@ -256,6 +256,24 @@ impl<P: Protocol> Sample<'_, Cluster<P>> {
             assert!(description.contains(&sentence), "“{description}” must say “{sentence}”");
         }
     }
+
+    /// Ends every fault, and checks that the cluster then reaches a goal.
+    ///
+    /// # Panics
+    /// Panics if the cluster goes idle or reaches the event limit first.
+    pub fn assert_recovers(&self, is_recovered: impl Fn(&Cluster<P>) -> bool) {
+        let at = self.history.end().next();
+        let mut run = self.run.clone();
+        end_faults(&mut run, self.history, at);
+
+        let mut world = History::<Cluster<P>>::simulate(&run).last().clone();
+        for _ in 0..History::<Cluster<P>>::MAX_EVENTS {
+            if is_recovered(&world) || world.step().is_none() {
+                break;
+            }
+        }
+        assert!(is_recovered(&world), "no recovery by {}", world.now());
+    }
 }
 
 /// A lab's picture, and the lab's own assertions about it.

@@ -12,7 +12,7 @@ use super::invariants::{
 };
 use super::log::Command;
 use super::message::ClientOp;
-use super::outcome::{Blocked, Election, Outcome, Progress, StaleRead, Standing};
+use super::outcome::{Blocked, DoubleVote, Election, Outcome, Progress, StaleRead, Standing};
 use super::report::describe_write;
 use super::roster::{describe_command, format_key_value, node_name, server_names};
 use super::status::describe_status;
@@ -35,12 +35,20 @@ impl Outcome {
                 .violating(&[LEADER_COMPLETENESS, STATE_MACHINE_SAFETY])
             }
             Self::StaleRead(read) => explain_stale_read(read),
-            Self::SharedTerm { leaders, term } => {
+            Self::SharedTerm { leaders, term, double_vote } => {
                 let count = leaders.count();
+                let callout = match double_vote {
+                    Some(DoubleVote { voter, has_forgotten: true }) => format!(
+                        "✗ {} forgot its vote in a crash, and voted twice in term {term}.",
+                        node_name(voter)
+                    ),
+                    Some(DoubleVote { voter, has_forgotten: false }) => {
+                        format!("✗ {} voted twice in term {term}.", node_name(voter))
+                    }
+                    None => format!("✗ {count} servers won the same election, in term {term}."),
+                };
                 Explanation::new(format!("{} each lead term {term}.", server_names(leaders)))
-                    .with_callout(format!(
-                        "✗ {count} servers won the same election, in term {term}."
-                    ))
+                    .with_callout(callout)
                     .violating(&[ELECTION_SAFETY])
             }
             Self::AppliedTwice(server) => {
@@ -157,6 +165,12 @@ fn describe_election(world: &Cluster<Raft>, election: Election) -> String {
 
     match election {
         Election::NotStarted => "With no leader, the election timers run down.".to_owned(),
+        Election::AllStopped => "No server is running, so nobody can be elected.".to_owned(),
+        Election::Ignored { candidate, by } => format!(
+            "{} didn’t vote for {}, in case a leader was still alive.",
+            node_name(by),
+            node_name(candidate)
+        ),
         Election::LeaderCrashed(leader) => format!(
             "{}, the leader, crashed. The election timers are running down.",
             node_name(leader)

@@ -126,9 +126,13 @@ fn describe_decision(decision: &Decision) -> String {
             "starts an election for term {term}; it needs {}",
             vote_summary::votes_needed(*members)
         ),
-        Decision::VoteIgnoredLeaderAlive(leader) => format!(
+        Decision::VoteIgnoredLeaderAlive(None) => {
+            "ignores it, since a leader may have been alive within the minimum election timeout"
+                .to_owned()
+        }
+        Decision::VoteIgnoredLeaderAlive(Some(leader)) => format!(
             "ignores it, having heard from {} within the minimum election timeout",
-            leader.map_or_else(|| "a leader".to_owned(), node_name)
+            node_name(*leader)
         ),
         Decision::VoteIgnoredAsLeader => "ignores it, since it is the leader".to_owned(),
         Decision::VotePersisted(Some(candidate)) => {

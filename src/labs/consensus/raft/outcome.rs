@@ -20,7 +20,7 @@ pub enum Outcome {
     /// A client's last result was out of date.
     StaleRead(StaleRead),
     /// Several servers lead the same term.
-    SharedTerm { leaders: Voters, term: Term },
+    SharedTerm { leaders: Voters, term: Term, double_vote: Option<DoubleVote> },
     /// This server applied a command twice.
     AppliedTwice(NodeId),
     /// A leader has just replaced a write in other logs.
@@ -43,6 +43,14 @@ pub struct StaleRead {
     pub missed_value: u32,
     /// The server that answered from its own state, if one did.
     pub unconfirmed_by: Option<NodeId>,
+}
+
+/// A server that helped to elect two leaders in one term.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct DoubleVote {
+    pub voter: NodeId,
+    /// Whether a crash erased its first vote.
+    pub has_forgotten: bool,
 }
 
 /// How far a write had come when it was overwritten.
@@ -92,10 +100,23 @@ pub enum Progress {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Election {
     NotStarted,
+    /// Every server is down or paused.
+    AllStopped,
+    /// A voter disregarded a candidate, in case there is still a leader.
+    Ignored {
+        candidate: NodeId,
+        by: NodeId,
+    },
     LeaderCrashed(NodeId),
-    Transfer { from: NodeId, to: NodeId },
+    Transfer {
+        from: NodeId,
+        to: NodeId,
+    },
     LogBehind(NodeId),
-    Deposed { leader: NodeId, by: NodeId },
+    Deposed {
+        leader: NodeId,
+        by: NodeId,
+    },
     TimedOut(NodeId),
     Rivals(usize),
     SplitVote,
@@ -157,7 +178,8 @@ fn violation(moment: &Moment<'_>) -> Option<Outcome> {
         let winners = moment.leaders().filter(|other| other.server.current_term == term);
         let leaders: Voters = winners.map(|winner| winner.node).collect();
         if leaders.count() > 1 {
-            return Some(Outcome::SharedTerm { leaders, term });
+            let double_vote = double_vote(moment, term);
+            return Some(Outcome::SharedTerm { leaders, term, double_vote });
         }
     }
 
@@ -165,6 +187,19 @@ fn violation(moment: &Moment<'_>) -> Option<Outcome> {
         moment.replicas.iter().find(|replica| replica.server.state_machine.duplicates > 0);
     let repeat = repeater.map(|replica| Outcome::AppliedTwice(replica.node));
     stale_read(moment).map(Outcome::StaleRead).or(repeat)
+}
+
+fn double_vote(moment: &Moment<'_>, term: Term) -> Option<DoubleVote> {
+    let mut majorities = moment.recent_events().filter_map(|event| match decision(event)? {
+        Decision::BecameLeader(won, voters, ..) if won == term => Some(voters),
+        _ => None,
+    });
+    let later = majorities.next()?;
+    let voter = majorities.next()?.iter().find(|voter| later.contains(*voter))?;
+
+    // A server that keeps to one vote per term can only vote again if it has lost the first.
+    let has_forgotten = moment.world.protocol().params().rules.one_vote_per_term;
+    Some(DoubleVote { voter, has_forgotten })
 }
 
 fn stale_read(moment: &Moment<'_>) -> Option<StaleRead> {
@@ -308,6 +343,10 @@ fn recovery(moment: &Moment<'_>, leader: &Replica<'_>) -> Option<Progress> {
 }
 
 fn election(moment: &Moment<'_>) -> Election {
+    if moment.replicas.iter().all(|replica| replica.status != Status::Up) {
+        return Election::AllStopped;
+    }
+
     let candidates = Vec::from_iter(moment.candidates().iter().map(|(replica, _)| replica.node));
     for &to in &candidates {
         if let Some(from) = transferred_by(moment, to) {
@@ -315,28 +354,47 @@ fn election(moment: &Moment<'_>) -> Election {
         }
     }
 
+    let lost_vote_to_rival = |candidate: &NodeId| {
+        reactions(moment, *candidate)
+            .any(|event| matches!(decision(event), Some(Decision::AlreadyVoted(..))))
+    };
     match candidates[..] {
         [] => moment
             .missing_leader()
             .map_or(Election::NotStarted, |leader| Election::LeaderCrashed(leader.node)),
         [candidate] => campaign(moment, candidate),
-        _ if moment.is_split_vote() => Election::SplitVote,
-        _ => Election::Rivals(candidates.len()),
+        _ if moment.is_split_vote() && candidates.iter().any(lost_vote_to_rival) => {
+            Election::SplitVote
+        }
+        _ => {
+            let mut campaigns = candidates.iter().map(|candidate| campaign(moment, *candidate));
+            let ignored = campaigns.find(|result| matches!(result, Election::Ignored { .. }));
+            ignored.unwrap_or(Election::Rivals(candidates.len()))
+        }
     }
 }
 
-/// Returns what the only candidate's requests have led to.
-fn campaign(moment: &Moment<'_>, candidate: NodeId) -> Election {
-    let reactions = moment
+/// Iterates over the arrivals of a candidate's messages in its latest campaign, newest first.
+fn reactions<'a>(
+    moment: &'a Moment<'a>,
+    candidate: NodeId,
+) -> impl Iterator<Item = &'a Event<Raft>> {
+    moment
         .recent_events()
-        .take_while(|event| event.node != candidate || !starts_campaign(event))
-        .filter(|event| sender(event) == Some(candidate));
+        .take_while(move |event| event.node != candidate || !starts_campaign(event))
+        .filter(move |event| sender(event) == Some(candidate))
+}
 
+/// Returns what a candidate's requests have led to.
+fn campaign(moment: &Moment<'_>, candidate: NodeId) -> Election {
     let mut election = Election::TimedOut(candidate);
-    for event in reactions {
+    for event in reactions(moment, candidate) {
         let Some(note) = event.note else { continue };
         if matches!(note.decision, Decision::VoteDeniedStaleLog(..)) {
             return Election::LogBehind(candidate);
+        }
+        if matches!(note.decision, Decision::VoteIgnoredLeaderAlive(_)) {
+            election = Election::Ignored { candidate, by: event.node };
         }
         if matches!(note.effects.previous_term, Some((_, true))) {
             election = Election::Deposed { leader: event.node, by: candidate };

@@ -19,6 +19,7 @@ fn check(sample: &RaftSample<'_>) {
     check_causes(sample);
     if sample.is_at_end() && sample.world.protocol().params().rules.disabled_count() == 0 {
         check_safety(sample);
+        check_progress(sample);
     }
 }
 
@@ -69,7 +70,12 @@ fn check_causes(sample: &RaftSample<'_>) {
             Election::Transfer { from: leader, to: by } | Election::Deposed { leader, by } => {
                 won(leader) && ran(by)
             }
-            Election::LogBehind(candidate) | Election::TimedOut(candidate) => ran(candidate),
+            Election::Ignored { candidate, .. }
+            | Election::LogBehind(candidate)
+            | Election::TimedOut(candidate) => ran(candidate),
+            Election::AllStopped => {
+                report::servers(world).all(|(node, _)| world.status(node) != Status::Up)
+            }
             Election::NotStarted | Election::Rivals(_) | Election::SplitVote => {
                 report::leader(world).is_none()
             }
@@ -94,4 +100,17 @@ fn check_safety(sample: &RaftSample<'_>) {
     let operations = report::operations(world).unwrap();
     let checked = histories::check(&Register::default(), &operations, SearchLimits::default());
     assert_eq!(matches!(checked.verdict, Verdict::NotLinearizable(_)), is_stale);
+}
+
+fn check_progress(sample: &RaftSample<'_>) {
+    // Without random timeouts, the vote can split forever.
+    if sample.world.protocol().params().election_jitter.0 == 0 {
+        return;
+    }
+
+    sample.assert_recovers(|world| {
+        report::leader(world).is_some_and(|(_, leader)| {
+            leader.log.term_at(leader.commit_index) == Some(leader.current_term)
+        })
+    });
 }

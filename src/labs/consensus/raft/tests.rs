@@ -370,3 +370,22 @@ fn two_leaders_in_one_term_overwrite_each_other() {
     let link = "scenario=writes;logs=figure-8;vote-once=off;do=10ms:timeout:n3,11ms:timeout:n7";
     assert!(violations(link).contains(&"append-only"));
 }
+
+#[test]
+fn the_callout_names_the_server_that_voted_twice() {
+    let callout = explanation_of("scenario=forgotten-vote;at=end").callout.unwrap();
+    assert_eq!(callout, "✗ S2 forgot its vote in a crash, and voted twice in term 1.");
+}
+
+#[test]
+fn ignored_candidates_have_not_split_the_vote() {
+    let link = "scenario=figure-7;prevote=on;do=10ms:timeout:n3,31ms:timeout:n6;at=end";
+    assert!(explanation_of(link).callout.unwrap().ends_with("in case a leader was still alive."));
+    assert_transcript(link, &["a leader may have been alive"]);
+}
+
+#[test]
+fn no_timers_run_when_every_server_is_down() {
+    let link = "scenario=election;servers=3;do=1s:crash:n3,1s:crash:n4,1s:crash:n5;at=end";
+    assert!(explanation_of(link).callout.unwrap().starts_with("No server is running"));
+}
