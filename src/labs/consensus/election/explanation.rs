@@ -124,6 +124,9 @@ fn describe_mandate(protocol: &Election, leader: NodeId, mandate: Mandate) -> St
         Mandate::LeaseExpired(old) => {
             format!("{}’s lease ran out, so only {name} leads.", protocol.name(old))
         }
+        Mandate::LateExpiry(old) => {
+            format!("{} gave up its lease late, after {name} won.", protocol.name(old))
+        }
         Mandate::HighestId => format!("{name} leads because it has the highest ID."),
         Mandate::NoAnswer => format!("{name} leads: no higher ID answered in time."),
         Mandate::FullLap => format!("{name} leads: its ID went all the way around."),

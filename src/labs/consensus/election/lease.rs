@@ -16,6 +16,10 @@ use hb_sim::protocol::{Context, NodeId, Protocol as _};
 /// Upper bound on unexpired leases, given three heartbeats per lease duration.
 const MAX_ACTIVE_LEASES: u32 = 4;
 
+/// For each recent request, newest first, the bitset of the nodes that granted it. A request that
+/// can no longer extend the lease has none.
+pub type LeaseGrants = [u64; MAX_ACTIVE_LEASES as usize];
+
 /// The holder of a lease, as far as the node that granted it knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum LeaseHolder {
@@ -65,19 +69,27 @@ impl Election {
             return;
         };
 
+        // A leader's earlier requests stay open, since a round trip can outlast a heartbeat interval.
+        for grants in &mut node.lease_grants {
+            if node.role != Role::Leader || self.is_quorum(*grants) {
+                *grants = 0;
+            }
+        }
+        node.lease_grants.rotate_right(1);
+        node.lease_grants[0] = node_bit(ctx.me());
+
         node.lease_round = node.lease_round.saturating_add(1);
-        node.lease_grants = node_bit(ctx.me());
         ctx.set_timer(Timer::Lease(node.lease_round), duration);
-        self.try_renew_lease(node, ctx);
+        self.try_renew_lease(node.lease_round, node_bit(ctx.me()), ctx);
     }
 
-    /// Cancels the timers of older leases if a quorum has granted the latest one. Returns whether
+    /// Cancels the timers of older leases if a quorum has granted this round's. Returns whether
     /// it has.
-    fn try_renew_lease(&self, node: &Node, ctx: &mut Context<'_, Self>) -> bool {
-        let is_granted = self.is_quorum(node.lease_grants);
+    fn try_renew_lease(&self, round: u32, grants: u64, ctx: &mut Context<'_, Self>) -> bool {
+        let is_granted = self.is_quorum(grants);
         if is_granted {
             for age in 1..=MAX_ACTIVE_LEASES {
-                ctx.cancel_timer(Timer::Lease(node.lease_round.saturating_sub(age)));
+                ctx.cancel_timer(Timer::Lease(round.saturating_sub(age)));
             }
         }
         is_granted
@@ -114,14 +126,20 @@ impl Election {
         round: u32,
         ctx: &mut Context<'_, Self>,
     ) {
-        let is_current = epoch == node.epoch && round == node.lease_round;
-        if node.role != Role::Leader || !is_current {
+        let is_current = node.role == Role::Leader && epoch == node.epoch;
+        let age = node.lease_round.checked_sub(round).filter(|_| is_current);
+        let requests = age.and_then(|age| node.lease_grants.get_mut(age as usize..));
+        let Some([granted_by @ 1..=u64::MAX, older @ ..]) = requests else {
             return ctx.note(LeaseNote::StaleGrant.into());
+        };
+
+        *granted_by |= node_bit(from);
+        let is_renewed = self.try_renew_lease(round, *granted_by, ctx);
+        if is_renewed {
+            older.fill(0);
         }
 
-        node.lease_grants |= node_bit(from);
-        let grants = node.lease_grants.count_ones();
-        let is_renewed = self.try_renew_lease(node, ctx);
+        let grants = granted_by.count_ones();
         let note =
             if is_renewed { LeaseNote::Renewed(grants) } else { LeaseNote::AwaitingQuorum(grants) };
         ctx.note(note.into());

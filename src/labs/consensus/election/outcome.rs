@@ -63,6 +63,8 @@ pub enum Mandate {
     },
     /// This other leader's lease ran out.
     LeaseExpired(NodeId),
+    /// This other leader stepped down for its lease, but only after the election.
+    LateExpiry(NodeId),
     HighestId,
     NoAnswer,
     FullLap,
@@ -162,7 +164,11 @@ fn situation(history: &History<Cluster<Election>>, moment: &Moment) -> Situation
 
 fn mandate(history: &History<Cluster<Election>>, moment: &Moment, leader: NodeId) -> Mandate {
     if let Some(old) = moment.expired_leader.filter(|old| *old != leader) {
-        return Mandate::LeaseExpired(old);
+        let last_change = history
+            .events_until(moment.at)
+            .rfind(|event| event.note.is_some_and(|note| note.is_leadership_change()));
+        let is_late = last_change.is_some_and(|event| event.node == old);
+        return if is_late { Mandate::LateExpiry(old) } else { Mandate::LeaseExpired(old) };
     }
 
     let mut own_events = history.events_until(moment.at).rev().filter(|event| event.node == leader);

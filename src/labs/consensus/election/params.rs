@@ -1,5 +1,6 @@
 //! The lab's typed parameters, read once at the start of a run.
 
+use super::lease::LeaseGrants;
 use super::protocol::{Node, Role};
 use super::writes::VersionVector;
 use hb_sim::protocol::{NodeId, network};
@@ -114,7 +115,7 @@ impl Election {
             last_acked_write: None,
             was_rejected: false,
             lease_round: 0,
-            lease_grants: 0,
+            lease_grants: LeaseGrants::default(),
             lease_holder: None,
         }
     }

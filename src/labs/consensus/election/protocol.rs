@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::bully::BullyNote;
 use super::declaration::{LAB, SUSPECT_ACTION, WRITE_ACTION};
-use super::lease::{LeaseHolder, LeaseNote};
+use super::lease::{LeaseGrants, LeaseHolder, LeaseNote};
 use super::majority::VoteNote;
 use super::narration::{ElectionReason, Note};
 use super::outcome::Outcome;
@@ -53,8 +53,8 @@ pub struct Node {
     pub was_rejected: bool,
     /// Leases: the number of the latest lease request.
     pub lease_round: u32,
-    /// Leases: bitset of the nodes that granted the latest request. Bit 0 is Node 1.
-    pub lease_grants: u64,
+    /// Leases: the grants for the latest requests.
+    pub lease_grants: LeaseGrants,
     /// Leases: the holder of the unexpired lease that this node granted, if any.
     pub lease_holder: Option<LeaseHolder>,
 }

@@ -3,7 +3,7 @@
 use hb_sim::protocol::{Cluster, Protocol as _};
 use hb_test_support::Sample;
 
-use super::invariants::ONE_ACTIVE_LEADER;
+use super::invariants::{ONE_ACTIVE_LEADER, active_leaders};
 use super::lease::LeaseNote;
 use super::narration::Note;
 use super::outcome::{Mandate, Outcome, Situation};
@@ -19,6 +19,9 @@ fn check(sample: &ElectionSample<'_>) {
     check_picture(sample);
     check_causes(sample);
     check_safety(sample);
+    if sample.is_at_end() {
+        check_progress(sample);
+    }
 }
 
 fn check_picture(sample: &ElectionSample<'_>) {
@@ -56,7 +59,7 @@ fn check_causes(sample: &ElectionSample<'_>) {
         }),
         Situation::Powerless { leader, .. } | Situation::Silence(leader) => has_led(leader),
         Situation::Leads(leader, Mandate::Initial { .. }) => started_as_leader(leader),
-        Situation::Leads(_, Mandate::LeaseExpired(old)) => {
+        Situation::Leads(_, Mandate::LeaseExpired(old) | Mandate::LateExpiry(old)) => {
             notes_of(old).any(|note| note == Note::Lease(LeaseNote::Expired))
         }
         Situation::Leads(leader, _) => has_won(leader),
@@ -74,5 +77,12 @@ fn check_safety(sample: &ElectionSample<'_>) {
     let quorums_overlap = 2 * protocol.quorum > usize::from(protocol.node_count());
     if protocol.algorithm == Algorithm::Majority && protocol.durable_votes && quorums_overlap {
         assert!(!sample.history.is_violated(ONE_ACTIVE_LEADER, sample.at));
+    }
+}
+
+fn check_progress(sample: &ElectionSample<'_>) {
+    // Without heartbeats, nothing notices a missing leader.
+    if sample.world.protocol().leader_timeout.is_some() {
+        sample.assert_recovers(|world| !active_leaders(world).is_empty());
     }
 }

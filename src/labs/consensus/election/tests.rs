@@ -367,3 +367,19 @@ fn response_timeout_determines_failover_time() {
     assert!(outcome_for("30ms").starts_with("Node 4 is leader"));
     assert!(outcome_for("60ms").starts_with("There is no leader"));
 }
+
+#[test]
+fn grants_that_arrive_after_the_next_heartbeat_renew_the_lease() {
+    let link = "scenario=slow-clock;clock-slowdown=0%;leader-timeout=600ms;delay=120ms;do=";
+    assert!(!simulate(link).transcript().contains("steps down"));
+
+    // The lease still runs from the request, so it ends before a successor is elected.
+    assert!(violations(&format!("{link}1s:partition:n1,5s:heal")).is_empty());
+}
+
+#[test]
+fn a_lease_that_ends_late_gets_no_credit() {
+    let callout = |link| explanation_of(link).callout.unwrap();
+    assert!(callout("scenario=slow-clock;at=end").contains("gave up its lease late"));
+    assert!(callout("scenario=slow-clock;clock-slowdown=0%;at=end").contains("lease ran out"));
+}
