@@ -65,7 +65,7 @@ fn describe_cause(cause: Cause) -> String {
             let name = client_name(client);
             match holder {
                 Holder::Crashed => {
-                    format!("{name} crashed, but the lock expired, so work can go on.")
+                    format!("{name} is down, and {name}’s lock has expired.")
                 }
                 Holder::Writing => {
                     format!("{name}’s lock has expired, and the write is still on the way.")

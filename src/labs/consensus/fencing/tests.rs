@@ -1,11 +1,14 @@
 //! Tests the outcomes of the lab's scenarios.
 
+use std::sync::Arc;
+
 use super::account::WriteResult;
 use super::params::TokenKind;
+use super::protocol::Message;
 use super::summary::{lock_intervals, write_records};
-use super::{C1, C2, Fencing, LAB, params, report};
-use hb_sim::protocol::Cluster;
-use hb_sim::{History, Micros};
+use super::{C1, C2, Fencing, LAB, invariants, params, report};
+use hb_sim::protocol::{Cluster, Scheduled};
+use hb_sim::{History, Micros, World as _};
 
 hb_test_support::lab_helpers!(Cluster<Fencing>);
 
@@ -107,4 +110,27 @@ fn weaker_checks_violate_their_invariants() {
 #[test]
 fn clients_give_up_on_a_lock_service_that_stays_down() {
     assert!(!simulate("do=0ms:crash:n4").truncated());
+}
+
+#[test]
+fn an_expired_lock_promises_no_progress() {
+    let link = "scenario=paused-holder;do=1s:partition:n3.n4,11s:crash:n1;at=12s";
+    assert_eq!(explanation_of(link).callout.unwrap(), "Ana is down, and Ana’s lock has expired.");
+}
+
+/// No setting or fault defeats the version check, so this corrupts the writes.
+#[test]
+fn a_wrong_balance_with_the_right_version_loses_money() {
+    let mut world = simulate("pause=0ms").start().clone();
+    while let Some(mut entry) = world.queue_mut().pop() {
+        if let Scheduled::Message(envelope) = &mut entry.event
+            && let Message::Write(_, _, [_, _, Some(read)]) = &mut Arc::make_mut(envelope).message
+        {
+            read.balance = 0;
+        }
+        world.handle(entry.event, entry.class);
+    }
+
+    let violated = invariants::ALL.iter().filter(|property| (property.check)(&world).is_err());
+    assert_eq!(Vec::from_iter(violated.map(|property| property.id)), [invariants::VERSIONED_LOST]);
 }

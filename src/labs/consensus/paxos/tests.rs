@@ -1,9 +1,12 @@
 //! Tests of the lab's scenarios.
 
+use std::sync::Arc;
+
+use super::protocol::Message;
 use super::report::{Chosen, chosen_values};
-use super::{Metric, Note, Paxos};
-use hb_sim::Micros;
-use hb_sim::protocol::{Cluster, NodeId};
+use super::{Metric, Note, Paxos, Value, invariants};
+use hb_sim::protocol::{Cluster, NodeId, Scheduled};
+use hb_sim::{Micros, World as _};
 
 hb_test_support::lab_helpers!(Cluster<Paxos>);
 
@@ -111,4 +114,24 @@ fn the_headline_counts_the_chosen_values() {
 fn the_headline_reports_a_conflict_in_a_log() {
     let headline = explanation_of("slots=2;value-rule=own;do=;at=end").headline;
     assert_eq!(headline, "Two values are chosen in slot 1: gold and blue.");
+}
+
+/// No setting or fault makes an acceptor lie, so this corrupts its messages.
+#[test]
+fn forged_votes_teach_a_value_that_was_not_chosen() {
+    let mut world = simulate("proposers=1;learners=1;do=").start().clone();
+    while let Some(mut entry) = world.queue_mut().pop() {
+        if let Scheduled::Message(envelope) = &mut entry.event
+            && let Message::Accepted(_, proposal) = &mut Arc::make_mut(envelope).message
+        {
+            proposal.value = Value::Proposer(2);
+        }
+        world.handle(entry.event, entry.class);
+    }
+
+    let violated = invariants::ALL.iter().filter(|property| (property.check)(&world).is_err());
+    assert_eq!(
+        Vec::from_iter(violated.map(|property| property.id)),
+        [invariants::LEARNED_IS_CHOSEN]
+    );
 }
