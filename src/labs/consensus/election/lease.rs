@@ -69,7 +69,7 @@ impl Election {
             return;
         };
 
-        // A leader's earlier requests stay open, since a round trip can outlast a heartbeat interval.
+        // A leader's earlier requests stay open, since grants can trail the next heartbeat.
         for grants in &mut node.lease_grants {
             if node.role != Role::Leader || self.is_quorum(*grants) {
                 *grants = 0;
