@@ -8,7 +8,6 @@ use super::protocol::Fencing;
 use super::report;
 use hb_sim::protocol::{NodeId, Protocol as _};
 use hb_sim::{Micros, join_names};
-use hb_theory::time::span;
 
 /// A protocol decision, recorded for narration. Signed durations are in microseconds.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -123,7 +122,7 @@ impl Fencing {
             Note::RedlockAcquired { grants, validity, pause, .. } => format!(
                 "holds the lock: {} granted it, with {} remaining{}",
                 format_instances(*grants),
-                span(*validity),
+                format_span(*validity),
                 pause_suffix(*pause)
             ),
             Note::RedlockFailed { grants, validity } => {
@@ -145,7 +144,7 @@ impl Fencing {
             ),
             Note::ExpiryDetected(ago) => format!(
                 "checks the clock: the lock expired {} ago; skips the write and starts over",
-                span(*ago)
+                format_span(*ago)
             ),
             Note::WriteSent { token, amount, seen: snapshots, validity } => format!(
                 "{}adds ${amount} to the balance that was read and writes {} with token {}",
@@ -214,7 +213,7 @@ impl Fencing {
                 format!(
                     "the key is already set to {}, with {} remaining",
                     format_token(value),
-                    span(*validity)
+                    format_span(*validity)
                 )
             }
             Note::KeyDeleted(value) => format!("deletes key {}", format_token(value)),
@@ -313,7 +312,7 @@ fn pause_suffix(pause: Option<Micros>) -> String {
 /// Returns a clause about the time left on the lock, or nothing if the client didn't check.
 fn clock_check_prefix(validity: Option<i64>) -> String {
     validity.map_or(String::new(), |validity| {
-        format!("checks the clock and sees {} left on the lock; ", span(validity))
+        format!("checks the clock and sees {} left on the lock; ", format_span(validity))
     })
 }
 
@@ -325,7 +324,7 @@ fn describe_redlock_failure(grants: u8, validity: i64) -> String {
         1 | 2 => format!("only {count} of 5 granted the lock ({})", format_instances(grants)),
         _ => format!(
             "{count} of 5 granted the lock, but by the local clock it expired {} ago",
-            span(validity.saturating_neg())
+            format_span(validity.saturating_neg())
         ),
     };
     format!("{reason}; deletes the key on every instance and retries later")
@@ -350,4 +349,10 @@ fn describe_pending(pending: &PerAccount<bool>) -> String {
 fn format_instances(grants: u8) -> String {
     let names: Vec<String> = instances(grants).map(report::instance_name).collect();
     join_names(&names)
+}
+
+/// Formats a signed number of microseconds, rounded like every other duration in the log.
+pub(super) fn format_span(micros: i64) -> String {
+    let sign = if micros < 0 { "−" } else { "" };
+    format!("{sign}{}", Micros(micros.unsigned_abs()))
 }

@@ -134,3 +134,8 @@ fn a_wrong_balance_with_the_right_version_loses_money() {
     let violated = invariants::ALL.iter().filter(|property| (property.check)(&world).is_err());
     assert_eq!(Vec::from_iter(violated.map(|property| property.id)), [invariants::VERSIONED_LOST]);
 }
+
+#[test]
+fn the_log_rounds_seconds_to_the_millisecond() {
+    assert_eq!(super::narration::format_span(9_895_999), "9.896 s");
+}

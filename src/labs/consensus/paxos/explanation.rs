@@ -81,6 +81,9 @@ fn describe_step(params: &Params, step: Step) -> String {
     let majority = params.majority();
 
     match step {
+        Step::Opening if params.acceptors == 1 => {
+            "The servers must agree on one color. The only acceptor decides.".to_owned()
+        }
         Step::Opening => format!(
             "The servers must agree on one color. It takes {majority} of the {}.",
             count_of(params.acceptors.into(), "vote")
@@ -112,6 +115,9 @@ fn describe_step(params: &Params, step: Step) -> String {
                 "{} hears that {value} may have won already, so it drops {own} for {value}.",
                 name(proposer)
             )
+        }
+        Step::Voting(value, 0) if majority == 1 => {
+            format!("{} needs the only acceptor’s vote.", capitalize(params.value_name(value)))
         }
         Step::Voting(value, votes) => format!(
             "{} has {votes} of the {} that it needs.",

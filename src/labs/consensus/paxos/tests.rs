@@ -135,3 +135,11 @@ fn forged_votes_teach_a_value_that_was_not_chosen() {
         [invariants::LEARNED_IS_CHOSEN]
     );
 }
+
+#[test]
+fn a_single_vote_is_not_worded_as_a_share() {
+    for millis in 0..50 {
+        let explanation = explanation_of(&format!("scenario=duel;acceptors=1;at={millis}ms"));
+        assert!(!format!("{explanation:?}").contains("of the 1 vote"), "{explanation:?}");
+    }
+}
