@@ -78,6 +78,9 @@ impl Comparison {
             (Some(Cause::WaitedOut), _) => {
                 format!("{rival} waits out the clock error, so {new_price} can’t lose.")
             }
+            (Some(Cause::WaitCutShort), _) => {
+                format!("A clock jump ended {rival}’s wait too soon.")
+            }
             (Some(Cause::SmallSkew), _) => {
                 format!("{new_price} wins, but more skew would lose it.")
             }

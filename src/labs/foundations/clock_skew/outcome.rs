@@ -58,6 +58,8 @@ pub(super) enum Cause {
     Raised,
     /// The earlier write waited until its timestamp had really passed.
     WaitedOut,
+    /// The earlier write's clock jumped ahead, so its wait ended before its timestamp had passed.
+    WaitCutShort,
     /// The earlier write's clock was ahead, but by less than the time between the writes.
     SmallSkew,
 }
@@ -120,7 +122,12 @@ fn cause_of_win(earlier: &LogEntry, later: &LogEntry) -> Option<Cause> {
             let has_waited_out = earlier.commit_wait() > Micros::ZERO
                 && timestamp <= Reading::perfect(earlier.committed_at)
                 && earlier.precedes(later);
-            broken_bound([earlier, later]).or(has_waited_out.then_some(Cause::WaitedOut))
+
+            // A server's error cancels out between two of its own writes.
+            match broken_bound(earlier, later) {
+                Some(cause) => (earlier.machine != later.machine).then_some(cause),
+                None => has_waited_out.then_some(Cause::WaitedOut),
+            }
         }
     }
 }
@@ -138,19 +145,32 @@ fn cause_of_loss(
         Timestamp::Lamport(_) | Timestamp::Hybrid(_) => {
             (!earlier.causes(later)).then_some(Cause::Unseen)
         }
-        Timestamp::TrueTime(_) => broken_bound([earlier, later]),
+        Timestamp::TrueTime(timestamp) => {
+            let is_cut_short = earlier.commit_wait() > Micros::ZERO
+                && timestamp > Reading::perfect(earlier.committed_at)
+                && net_step(history, earlier, earlier.committed_at) > 0;
+            broken_bound(earlier, later).or(is_cut_short.then_some(Cause::WaitCutShort))
+        }
         Timestamp::Wall(_) => {
             // A step explains the loss only if it's as large as the earlier timestamp's lead.
             let lead = earlier.timestamp.offset_from(&later.timestamp);
-            (net_step(history, earlier, later.started_at) <= -lead).then_some(Cause::SetBack)
+            let is_set_back = net_step(history, earlier, later.started_at) <= -lead;
+
+            // If the other server's clock is the wrong one, this clock's step is beside the point.
+            let is_to_blame = earlier.machine == later.machine || earlier.clock_error() >= lead;
+            (is_set_back && is_to_blame).then_some(Cause::SetBack)
         }
     }
 }
 
-fn broken_bound(writes: [&LogEntry; 2]) -> Option<Cause> {
-    let is_broken =
-        |write: &&LogEntry| !write.timestamps.truetime.contains(Reading::perfect(write.started_at));
-    writes.into_iter().find(is_broken).map(|write| Cause::BoundBroken(write.machine))
+/// Finds a clock that is outside its bound in the direction that puts the later write at risk.
+fn broken_bound(earlier: &LogEntry, later: &LogEntry) -> Option<Cause> {
+    if earlier.timestamps.truetime.earliest > Reading::perfect(earlier.started_at) {
+        return Some(Cause::BoundBroken(earlier.machine));
+    }
+
+    let is_too_slow = later.timestamps.truetime.latest < Reading::perfect(later.started_at);
+    is_too_slow.then_some(Cause::BoundBroken(later.machine))
 }
 
 /// Adds up the jumps and NTP steps of a write's clock from the write to `until`, in microseconds.

@@ -56,7 +56,9 @@ fn check_causes(sample: &Sample<'_, ClockSkew>, comparison: &Comparison) {
             let clock = world.machines()[usize::from(earlier.machine) - 1].clock;
             clock.reading(earlier.started_at) < earlier.timestamps.wall
         }
-        Cause::BoundBroken(_) => sample.history.is_violated(INTERVAL_HOLDS_TRUTH, sample.at),
+        Cause::BoundBroken(_) | Cause::WaitCutShort => {
+            sample.history.is_violated(INTERVAL_HOLDS_TRUTH, sample.at)
+        }
         Cause::Raised => {
             sample.world.order() == ClockKind::Lamport || later.timestamps.hybrid.c > 0
         }

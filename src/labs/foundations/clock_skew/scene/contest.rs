@@ -160,7 +160,12 @@ impl Contest {
     }
 
     /// Returns how far the earlier write's clock was ahead of the other one, in microseconds.
+    /// Clocks drift, so each is read at its own write, which is what decides the order.
     pub(super) fn skew(&self) -> i64 {
+        if self.later.write.is_some() && self.earlier.machine != self.later.machine {
+            return self.earlier.error() - self.later.error();
+        }
+
         let time = self.earlier.time;
         self.earlier.reading(time).since(self.later.reading(time))
     }

@@ -14,6 +14,8 @@ use crate::clock_skew::outcome::NEGLIGIBLE_ERROR;
 
 /// The space between the earlier write's line and the mechanism's name.
 const CAPTION_INDENT: f64 = 9.0;
+/// How far TrueTime's margin may move right to clear a long reading.
+const MARGIN_INDENTS: [f64; 3] = [0.0, 16.0, 32.0];
 
 impl Painter<'_> {
     /// Draws a message, a commit wait, a clock's adjustment, or else the skew.
@@ -24,17 +26,20 @@ impl Painter<'_> {
             self.message(&earlier, &receipt);
         } else if earlier.commit_wait() > Micros::ZERO {
             self.commit_wait(&earlier);
-        } else if let Some(jump) = contest.jump() {
-            self.jump(jump);
-        } else if let Some(change) = contest.adjustment(&contest.earlier) {
-            self.caption(&format!("clock adjusted by {}", duration(change.abs())), Tone::Green);
-        } else if let Some(change) = contest.adjustment(&contest.later) {
+        } else if let Some(change) = contest.adjustment(&contest.later)
+            && contest.earlier.machine != contest.later.machine
+        {
+            // This changes the later timestamp, which adjusting the other clock doesn't.
             let direction = if change < 0 { "back" } else { "ahead" };
             let name = letter(contest.later.machine);
             self.caption(
                 &format!("{name}’s clock moves {direction} {}", duration(change.abs())),
                 Tone::Ink,
             );
+        } else if let Some(jump) = contest.jump() {
+            self.jump(jump);
+        } else if let Some(change) = contest.adjustment(&contest.earlier) {
+            self.caption(&format!("clock adjusted by {}", duration(change.abs())), Tone::Green);
         } else if contest.skew().abs() >= NEGLIGIBLE_ERROR {
             self.skew(&earlier);
         }
@@ -99,9 +104,15 @@ impl Painter<'_> {
         let start = layout.branch();
         let margin = write.timestamps.truetime.latest.since(write.timestamps.wall);
         let anchor = layout.reading(Side::Earlier, start.x + layout.canvas.pick(26.0, 30.0));
-        let sum = format!("+ {} margin = {}", duration(margin), write.timestamp);
-        let label = Label::new(sum, anchor, tone_of(write.machine)).size(layout.text_size());
-        self.scene.add_first_that_fits("margin", [label.align(Align::Start)]);
+        let term = format!("+ {} margin", duration(margin));
+        let sum = format!("{term} = {}", write.timestamp);
+        let labels = [sum, term].into_iter().flat_map(|text| {
+            MARGIN_INDENTS.map(|indent| {
+                let label = Label::new(&text, anchor.offset(indent, 0.0), tone_of(write.machine));
+                label.size(layout.text_size()).align(Align::Start)
+            })
+        });
+        self.scene.add_first_that_fits("margin", labels);
 
         let until = self.contest.now.min(write.committed_at);
         let waited = until.minus(write.started_at).signed();

@@ -221,3 +221,43 @@ fn a_jump_of_the_later_clock_is_shown() {
     let link = "offset=5ms;do=90ms:write:n2,100ms:jump:n1:-60ms,130ms:write:n1";
     assert_eq!(final_text(link, "mechanism"), "B’s clock moves back 60 ms");
 }
+
+#[test]
+fn the_drawn_skew_is_the_sum_of_the_drawn_errors() {
+    let link = "machines=3;offset=0ms;drift=200ppm;do=10s:write:n2,20s:write:n3";
+    assert_eq!(final_text(link, "earlier/accuracy"), "was 2 ms fast");
+    assert_eq!(final_text(link, "later/accuracy"), "4 ms slow");
+    assert_eq!(final_text(link, "mechanism"), "6 ms of clock skew");
+}
+
+#[test]
+fn a_step_is_not_blamed_when_the_other_clock_is_slow() {
+    let link = "offset=-60ms;do=90ms:write:n1,100ms:jump:n1:-30ms,130ms:write:n2";
+    assert_eq!(final_text(link, "callout"), "Ana wrote later, but got the lower timestamp.");
+}
+
+#[test]
+fn a_win_is_not_lucky_when_the_broken_bound_cannot_hurt() {
+    for first in ["n1", "n2"] {
+        let actions = format!("10ms:jump:n1:30ms,90ms:write:{first},130ms:write:n1");
+        let callout = final_text(&format!("order=truetime;offset=1ms;do={actions}"), "callout");
+        assert!(!callout.contains("lucky"), "{callout}");
+    }
+}
+
+#[test]
+fn the_margin_is_shown_beside_a_long_reading() {
+    assert!(final_text("scenario=truetime", "margin").contains("margin"));
+}
+
+#[test]
+fn a_jump_that_shortens_a_wait_is_named() {
+    let link = "order=truetime;do=90ms:write:n2,100ms:jump:n2:100ms,130ms:write:n1";
+    assert_eq!(final_text(link, "callout"), "A clock jump ended Ana’s wait too soon.");
+}
+
+#[test]
+fn of_two_jumps_the_one_that_changed_a_timestamp_is_shown() {
+    let link = "offset=0ms;do=90ms:write:n2,100ms:jump:n2:5ms,110ms:jump:n1:-60ms,130ms:write:n1";
+    assert_eq!(final_text(link, "mechanism"), "B’s clock moves back 60 ms");
+}
