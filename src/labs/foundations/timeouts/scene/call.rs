@@ -15,6 +15,24 @@ const GAP: f64 = 6.0;
 /// The space between an arrow and the bars at its ends.
 const ARROW_GAP: f64 = 3.0;
 
+/// A request or a reply, between the client's row and the server's.
+struct Arrow {
+    key: String,
+    text: &'static str,
+    route: Route,
+    tone: Tone,
+    /// How its label may be aligned, best first.
+    alignments: &'static [Align],
+    /// Where its label starts if neither side has room.
+    fallback: Option<Point>,
+}
+
+impl Arrow {
+    fn middle(&self) -> Point {
+        self.route.point_at(0.5)
+    }
+}
+
 /// Draws the client and the server.
 pub(super) fn actors(scene: &mut Scene, layout: Layout, params: &Params) {
     let client = layout.client();
@@ -40,9 +58,33 @@ pub(super) fn draw(scene: &mut Scene, layout: Layout, call: &SlowCall, now: Micr
     // Of several further requests, there is room for only the one that matters.
     let winner = call.winner().filter(|winner| further.contains(winner));
     let second = winner.or(further.last().copied()).filter(|second| second.sent < layout.limit);
-    for request in second.into_iter().chain([*first]) {
-        exchange(scene, layout, call, request, now);
+    let requests = second.into_iter().chain([*first]);
+    let arrows =
+        Vec::from_iter(requests.flat_map(|request| exchange(scene, layout, call, request, now)));
+    for arrow in &arrows {
+        scene.add(format!("{}/arrow", arrow.key), Link::arrow(arrow.route, arrow.tone));
+        label_arrow(scene, layout, arrow, &arrows);
     }
+}
+
+/// Names an arrow, on a side where no other would cross the text or come between them.
+fn label_arrow(scene: &mut Scene, layout: Layout, arrow: &Arrow, arrows: &[Arrow]) {
+    let size = layout.canvas.pick(13.0, 15.0);
+    let label = |anchor, align| Label::new(arrow.text, anchor, arrow.tone).align(align).size(size);
+    let fallback = arrow.fallback.map(|anchor| label(anchor, Align::Start));
+    let labels = arrow.alignments.iter().map(|&align| {
+        let gap = if align == Align::Start { GAP } else { -GAP };
+        label(arrow.middle().offset(gap, 0.0), align)
+    });
+
+    let is_clear = |label: &Label| {
+        let Rect { left, right, .. } = label.bounds();
+        let x = arrow.middle().x;
+        let span = left.min(x)..=right.max(x);
+        let mut others = arrows.iter().filter(|other| other.key != arrow.key);
+        left >= layout.chart().left && others.all(|other| !span.contains(&other.middle().x))
+    };
+    scene.add_first_that_fits(&arrow.key, labels.filter(is_clear).chain(fallback));
 }
 
 /// Draws the client's wait as a bar, and how it ended.
@@ -69,44 +111,51 @@ fn wait(scene: &mut Scene, layout: Layout, call: &SlowCall, first: Request, now:
     scene.add("client/wait", cell);
 }
 
-/// Draws a request, the server's work on it, and its reply.
-fn exchange(scene: &mut Scene, layout: Layout, call: &SlowCall, request: Request, now: Micros) {
+/// Draws the server's work on a request, and returns the arrows of the request and its reply.
+fn exchange(
+    scene: &mut Scene,
+    layout: Layout,
+    call: &SlowCall,
+    request: Request,
+    now: Micros,
+) -> Vec<Arrow> {
     let is_first = request.purpose == Purpose::First;
     let key = if is_first { "first" } else { "second" };
     let work = work(scene, layout, request, key, now);
 
     let top = layout.client().center().y + layout.bar_height() / 2.0 + ARROW_GAP;
     let down = |x| Route::straight(Point::new(x, top), Point::new(x, work.top - ARROW_GAP));
-    let beside = |text, x, tone, align| {
-        let y = top.midpoint(work.top);
-        let x = if align == Align::Start { x + GAP } else { x - GAP };
-        Label::new(text, Point::new(x, y), tone).align(align).size(layout.canvas.pick(13.0, 15.0))
-    };
 
     let text = match request.purpose {
         Purpose::First => "Request",
         Purpose::Retry => "Retry",
         Purpose::Hedge => "Hedge",
     };
-    let tone = if is_first { Tone::Blue } else { Tone::Gold };
-    let align = if is_first { Align::Start } else { Align::End };
-    scene.add(format!("{key}/request/arrow"), Link::arrow(down(work.left), tone));
-    scene.add_first_that_fits(format!("{key}/request"), [beside(text, work.left, tone, align)]);
+    let sent = Arrow {
+        key: format!("{key}/request"),
+        text,
+        route: down(work.left),
+        tone: if is_first { Tone::Blue } else { Tone::Gold },
+        alignments: &[Align::End, Align::Start],
+        fallback: (!is_first).then(|| work.right_center().offset(GAP, 0.0)),
+    };
 
     // Once another request has won, this one's reply would only be clutter.
     let has_lost = call.winner().is_some_and(|winner| winner != request);
     if has_lost || request.answered() > now.min(layout.limit) {
-        return;
+        return vec![sent];
     }
 
     let is_winner = call.winner().is_some();
-    let text = if is_winner { "Reply" } else { "Late reply" };
-    let tone = if is_winner { Tone::Green } else { Tone::Red };
-    scene.add(format!("{key}/reply/arrow"), Link::arrow(down(work.right).reversed(), tone));
-    scene.add_first_that_fits(
-        format!("{key}/reply"),
-        [beside(text, work.right, tone, Align::Start)],
-    );
+    let reply = Arrow {
+        key: format!("{key}/reply"),
+        text: if is_winner { "Reply" } else { "Late reply" },
+        route: down(work.right).reversed(),
+        tone: if is_winner { Tone::Green } else { Tone::Red },
+        alignments: &[Align::Start],
+        fallback: None,
+    };
+    vec![sent, reply]
 }
 
 /// Draws the server's work on a request, and returns the bar's bounds.

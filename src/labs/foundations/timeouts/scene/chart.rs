@@ -34,9 +34,12 @@ fn average_call(scene: &mut Scene, layout: Layout, mean: Micros) {
     let bar = Rect { right: layout.point(mean, row.top).x, ..row };
     scene.add("average", Cell::new("", bar, Tone::Gray));
 
-    let text = format!("An average call takes {:.0} ms", mean.0 as f64 / 1_000.0);
-    let label = Label::note(text, bar.right_center().offset(GAP, 0.0)).align(Align::Start);
-    scene.add_first_that_fits("average/name", [label]);
+    let anchor = bar.right_center().offset(GAP, 0.0);
+    let labels = ["An average call takes", "Average:", "Mean:"].map(|name| {
+        let text = format!("{name} {:.0} ms", mean.0 as f64 / 1_000.0);
+        Label::note(text, anchor).align(Align::Start)
+    });
+    scene.add_first_that_fits("average/name", labels);
 }
 
 /// Draws the histogram's title, baseline, and tick labels.

@@ -72,3 +72,16 @@ fn the_callout_is_about_the_pictured_call_and_not_a_hang() {
     let callout = final_scene("timeout=150ms;retries=1").callout().unwrap();
     assert_eq!(callout, "This reply beats the timeout. The slowest don’t.");
 }
+
+#[test]
+fn a_phone_names_a_long_average_and_omits_a_label_that_arrows_would_cross() {
+    let history = simulate("timeout=50ms;hedge=2ms;slowdown=5;length=10s");
+    let scene = draw(&history, Micros::END, Canvas::Narrow);
+    assert!(scene.text_of("average/name").is_some());
+    assert_eq!(scene.text_of("first/request"), None);
+}
+
+#[test]
+fn a_hedge_is_named_even_between_close_arrows() {
+    assert_eq!(final_scene("scenario=hedge").text_of("second/request").unwrap(), "Hedge");
+}
