@@ -20,7 +20,8 @@ fn check_picture(sample: &Sample<'_, Cluster<Generals>>) {
     sample.assert_faults_are_shown(|_| None);
     for ((node, name), general) in [(A, "A"), (B, "B")].into_iter().zip(sample.world.states()) {
         let text = |part| sample.scene.text_of(&format!("{name}/{part}")).unwrap().to_lowercase();
-        assert_eq!(text("name").contains("cut off"), sample.world.fault(node).is_some());
+        let is_blocked = sample.world.blocked_links().iter().any(|(from, _)| *from == node);
+        assert_eq!(text("name").contains("can’t send"), is_blocked);
         assert_eq!(text("stance").contains("attack"), general.attacks);
     }
 }

@@ -62,9 +62,11 @@ fn identity(scene: &mut Scene, layout: Layout, moment: &Moment, node: NodeId, ge
     let bounds = layout.camp(node);
 
     // A blocked link is the only fault that a general can have.
-    let (title, tone) = match moment.world.fault(node) {
-        None => (format!("General {name}"), Tone::Ink),
-        Some(_) => (format!("{name} is cut off"), Tone::Red),
+    let is_blocked = moment.world.blocked_links().iter().any(|(from, _)| *from == node);
+    let (title, tone) = if is_blocked {
+        (format!("{name} can’t send"), Tone::Red)
+    } else {
+        (format!("General {name}"), Tone::Ink)
     };
     scene.add(format!("{name}/name"), Label::new(title, bounds.below(14.0), tone));
     scene.add(format!("{name}/target"), Target { node, action: format!("Select {name}"), bounds });

@@ -79,3 +79,11 @@ fn success_is_not_presented_as_a_guarantee() {
     let callout = final_scene("scenario=all-arrive").text_of("callout").unwrap();
     assert_eq!(callout, "Nothing was lost this time, so both attack.");
 }
+
+#[test]
+fn a_one_way_block_marks_only_the_sender() {
+    let history = simulate("length=4;lost=0;do=31ms:partition-out:n2");
+    let scene = draw(&history, history.end(), Canvas::Wide);
+    assert_eq!(scene.text_of("A/name").unwrap(), "General A");
+    assert_eq!(scene.text_of("B/name").unwrap(), "B can’t send");
+}
