@@ -27,6 +27,8 @@ const MIN_ICON_SIZE: f64 = 14.0;
 const BENDS: [f64; 8] = [-0.6, 0.6, -1.2, 1.2, -2.0, 2.0, -2.8, 2.8];
 /// The share of its height that a line covers before it turns to run between two timelines.
 const ELBOW_DEPTH: f64 = 0.8;
+/// The least distance between a line and the right edge of the canvas.
+const EDGE_MARGIN: f64 = 2.0;
 
 /// The positions of a run's events on one canvas.
 pub(super) struct Layout<'a> {
@@ -214,10 +216,11 @@ impl<'a> Layout<'a> {
 
         let others = self.shown.clone().filter(|index| ![hop.from, hop.to].contains(index));
         let icons = Rect { right: self.process(0).right, ..self.canvas.bounds() };
+        let margin =
+            Rect { left: self.canvas.bounds().right - EDGE_MARGIN, right: f64::MAX, ..icons };
         let obstacles: Vec<Rect> =
-            others.map(|index| self.event(index).expanded(1.0)).chain([icons]).collect();
-        let is_clear =
-            |route: &Route| route.point_at(0.5).x < self.right() && !crosses(*route, &obstacles);
+            others.map(|index| self.event(index).expanded(1.0)).chain([icons, margin]).collect();
+        let is_clear = |route: &Route| !crosses(*route, &obstacles);
         [straight].into_iter().chain(curves).chain(elbows).find(is_clear).unwrap_or(straight)
     }
 }

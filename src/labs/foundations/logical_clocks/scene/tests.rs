@@ -85,3 +85,15 @@ fn a_message_from_a_hidden_event_avoids_the_icons_and_the_other_events() {
     let obstacles = Vec::from_iter(icons.chain((3..9).map(|event| layout.event(event))));
     assert!(!crosses(layout.route(Hop { from: 0, to: 9 }), &obstacles));
 }
+
+#[test]
+fn a_bent_message_stays_on_the_canvas() {
+    let history = simulate(
+        "processes=3;clock=lamport-process;do=10ms:message:n1-n3:85ms,25ms:message:n1-n2:15ms,\
+         55ms:message:n2-n3:20ms,56ms:event:n3",
+    );
+    let route = Layout::new(Canvas::Narrow, history.last(), 5, None).route(Hop { from: 0, to: 6 });
+    for step in 0..=20 {
+        assert!(route.point_at(f64::from(step) / 20.0).x < Canvas::Narrow.bounds().right);
+    }
+}

@@ -10,7 +10,7 @@ use super::state::{EditorState, parse_mark_id, restore_focus};
 use crate::logical_clocks::event::short_name;
 use crate::logical_clocks::{Position, edit};
 use hb_components::dom::measure::DEFAULT_WIDTH;
-use hb_components::draw::axis::{WIDE_SPACING, time_axis};
+use hb_components::draw::axis::{Axis, format_time};
 use hb_components::draw::drawing::Point;
 use hb_components::draw::frame::observe_drawing_width;
 use hb_components::draw::shape::svg;
@@ -54,6 +54,11 @@ struct InputHandler {
     svg_ref: NodeRef<leptos::svg::Svg>,
 }
 
+/// Draws the time axis under the lanes.
+fn time_axis(plot: &Plot, ticks: Vec<Micros>) -> AnyView {
+    Axis::bottom(plot.scale(), plot.bottom()).tick_values(ticks, format_time).render()
+}
+
 /// The diagram with its process names.
 #[component]
 pub fn Editor(
@@ -75,6 +80,7 @@ pub fn Editor(
     // A diagram wider than its container scrolls. Until the container is measured, it is scaled
     // down instead.
     let is_wide = Memo::new(move |_| plot.get().width() > width.get());
+    let ticks = Memo::new(move |_| plot.get().ticks(width.get()));
 
     let input = InputHandler {
         state,
@@ -118,7 +124,7 @@ pub fn Editor(
                 role="region"
                 aria-label="Diagram"
             >
-                <DiagramSvg input is_wide label=Signal::derive(label) />
+                <DiagramSvg input is_wide ticks label=Signal::derive(label) />
             </div>
         </div>
     }
@@ -126,7 +132,13 @@ pub fn Editor(
 
 /// The diagram's layers, from the cones at the back to the events at the front.
 #[component]
-fn DiagramSvg(input: InputHandler, is_wide: Memo<bool>, label: Signal<String>) -> impl IntoView {
+fn DiagramSvg(
+    input: InputHandler,
+    is_wide: Memo<bool>,
+    /// The times that the axis labels.
+    ticks: Memo<Vec<Micros>>,
+    label: Signal<String>,
+) -> impl IntoView {
     let state = input.state;
     let plot = input.plot;
     let playback = state.playback();
@@ -185,7 +197,7 @@ fn DiagramSvg(input: InputHandler, is_wide: Memo<bool>, label: Signal<String>) -
         >
             <g>{move || highlight.with(|highlight| diagram::cones(&plot.get(), highlight))}</g>
             <g>{move || diagram::process_lanes(&plot.get(), lanes.get())}</g>
-            <g>{move || time_axis(plot.get().scale(), plot.get().bottom(), WIDE_SPACING)}</g>
+            <g>{move || time_axis(&plot.get(), ticks.get())}</g>
             <line
                 class="now"
                 visibility=move || if is_running() { "visible" } else { "hidden" }

@@ -1,6 +1,7 @@
 //! Diagram geometry and pointer gesture recognition.
 
 use crate::logical_clocks::{Position, ProcessEvent};
+use hb_components::draw::axis::WIDE_SPACING;
 use hb_components::draw::drawing::Point;
 use hb_components::draw::scale::{Numeric, Scale, TimeScale};
 use hb_sim::Micros;
@@ -14,6 +15,8 @@ const LEFT: f64 = 30.0;
 const RIGHT: f64 = 34.0;
 const BOTTOM: f64 = 28.0;
 
+/// Half the width of a label on the time axis, in pixels.
+const TICK_LABEL_REACH: f64 = 28.0;
 /// The minimum size and spacing of touch targets, in pixels.
 const MIN_TOUCH_SIZE: f64 = 28.0;
 /// The maximum distance from a lane's line that counts as hitting it.
@@ -63,6 +66,13 @@ impl Plot {
     /// Returns the time scale.
     pub fn scale(&self) -> &TimeScale {
         &self.scale
+    }
+
+    /// Returns the times to label. A diagram wider than `visible_width` scrolls, so this leaves out
+    /// a label that the container's edge would cut in two.
+    pub fn ticks(&self, visible_width: f64) -> Vec<Micros> {
+        let ticks = self.scale.ticks(WIDE_SPACING).into_iter();
+        ticks.filter(|at| (self.x(*at) - visible_width).abs() >= TICK_LABEL_REACH).collect()
     }
 
     /// Returns the diagram's width.
@@ -202,6 +212,14 @@ mod tests {
     fn sparse_diagram_fits_viewport() {
         let plot = plot("scenario=three-processes", 360.0);
         assert!((plot.width() - 360.0).abs() < 1.0, "{}", plot.width());
+    }
+
+    #[test]
+    fn no_axis_label_straddles_the_container_edge() {
+        let plot = plot("scenario=exercise;random=2", 664.0);
+        let tick = Micros::from_millis(100);
+        assert!(plot.ticks(plot.width()).contains(&tick));
+        assert!(!plot.ticks(plot.x(tick) + 10.0).contains(&tick));
     }
 
     #[test]
