@@ -17,9 +17,11 @@ impl Outcome {
                 Explanation::new(format!("Round {round}: the lieutenants relay what they heard."))
             }
             Self::Deciding => Explanation::new("The rounds are over, and the lieutenants decide."),
-            Self::Disobeyed(decision) => Explanation::new(describe_disobedience(params, decision))
-                .with_callout(why_disobeyed(decision))
-                .violating(&[OBEY]),
+            Self::Disobeyed { decision, by_silence } => {
+                Explanation::new(describe_disobedience(params, decision))
+                    .with_callout(why_disobeyed(decision, by_silence))
+                    .violating(&[OBEY])
+            }
             Self::Split(first, second) => {
                 Explanation::new(describe_disagreement(params, first, second))
                     .with_callout(why_split(params, first, second))
@@ -42,8 +44,10 @@ pub(super) fn describe_disobedience(params: &Params, decision: Decision) -> Stri
     )
 }
 
-fn why_disobeyed(decision: Decision) -> String {
-    if decision.is_tie() {
+fn why_disobeyed(decision: Decision, by_silence: bool) -> String {
+    if by_silence {
+        "A traitor’s silence counts as a vote to retreat.".to_owned()
+    } else if decision.is_tie() {
         let votes = decision.attack;
         format!("Lying ties the vote {votes}–{votes}, and a tie means {}.", decision.order.as_str())
     } else {

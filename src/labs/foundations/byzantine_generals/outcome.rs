@@ -14,7 +14,11 @@ pub(super) enum Outcome {
     /// Every message has been sent, and no decision so far breaks a requirement.
     Deciding,
     /// A loyal lieutenant went against a loyal commander.
-    Disobeyed(Decision),
+    Disobeyed {
+        decision: Decision,
+        /// Whether the traitors only withheld messages, and sent no false order.
+        by_silence: bool,
+    },
     /// Two loyal lieutenants disagree.
     Split(Decision, Decision),
     /// The other loyal lieutenants all decided as the first one did.
@@ -46,7 +50,7 @@ impl Outcome {
             return Self::Sending { round: next.chain.len() };
         }
         if let Some(decision) = world.disobedient_lieutenant() {
-            return Self::Disobeyed(decision);
+            return Self::Disobeyed { decision, by_silence: !has_false_order(&world) };
         }
         if let Some((first, second)) = world.disagreement() {
             return Self::Split(first, second);
@@ -59,6 +63,13 @@ impl Outcome {
         let others = decisions.map(|decision| decision.general).collect();
         Self::Agreed { first, others, reason: reason(&world, first) }
     }
+}
+
+/// Returns whether a traitor lied with a message that contradicts the commander's order.
+fn has_false_order(world: &Generals) -> bool {
+    let execution = world.execution();
+    let lies = execution.broadcasts.iter().filter(|broadcast| broadcast.has_lie);
+    lies.flat_map(|lie| &lie.messages).any(|message| message.order != execution.params.order)
 }
 
 fn reason(world: &Generals, first: Decision) -> Option<Reason> {

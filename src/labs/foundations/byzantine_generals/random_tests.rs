@@ -39,7 +39,7 @@ fn check_causes(sample: &Sample<'_, Generals>) {
     let outcome = Outcome::at(sample.history, sample.at);
     let is_true = match outcome {
         Outcome::Sending { .. } | Outcome::Deciding => sample.at < sample.history.end(),
-        Outcome::Disobeyed(decision) => may_fail && is_logged(decision),
+        Outcome::Disobeyed { decision, .. } => may_fail && is_logged(decision),
         Outcome::Split(first, second) => may_fail && is_logged(first) && is_logged(second),
         Outcome::Agreed { first, reason, .. } => match reason.unwrap() {
             Reason::NoLie => messages.all(|message| message.order == params.order),

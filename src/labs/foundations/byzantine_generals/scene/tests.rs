@@ -88,3 +88,9 @@ fn tallies_match_the_decisions() {
 fn a_lie_that_is_never_sent_is_not_said_to_fail() {
     assert!(final_text("scenario=three;rounds=1", "callout").starts_with("No traitor lies"));
 }
+
+#[test]
+fn silence_is_named_when_it_decides_the_vote() {
+    assert!(final_text("scenario=three;b-a=nothing", "callout").contains("silence"));
+    assert!(final_text("scenario=three", "callout").starts_with("Lying"));
+}
