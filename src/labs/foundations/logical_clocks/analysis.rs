@@ -195,7 +195,7 @@ fn describe_timestamps(
 /// Describes an event, such as `c: Server 1 receives m1 from Server 2 at 35 ms`.
 pub fn describe_event(names: &[String], index: usize, event: &ProcessEvent) -> String {
     let process = &names[event.process];
-    let actions: Vec<String> = event.parts.iter().map(|part| part.kind.describe(names)).collect();
+    let actions = event.actions(names);
     format!("{}: {process} {} at {}", event_name(index), actions.join(" and "), event.at)
 }
 

@@ -367,3 +367,13 @@ fn latency_is_measured_from_event_start() {
 
     assert_eq!(times, [30_000, 55_000]);
 }
+
+#[test]
+fn identical_sends_of_one_event_are_described_once() {
+    let world = world("scenario=exercise;random=2");
+    let mut actions =
+        Vec::from_iter(world.events().iter().flat_map(|event| event.actions(world.names())));
+
+    actions.retain(|action| action.starts_with("sends m2 to Server 2"));
+    assert_eq!(actions, ["sends m2 to Server 2 (2 copies)"]);
+}

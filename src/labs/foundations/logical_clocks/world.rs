@@ -113,6 +113,24 @@ pub struct ProcessEvent {
     pub timestamps: Timestamps,
 }
 
+impl ProcessEvent {
+    /// Returns a verb phrase for each part. Identical parts share one, which counts the copies.
+    pub(super) fn actions(&self, names: &[String]) -> Vec<String> {
+        let mut actions = Vec::new();
+        for part in &self.parts {
+            let phrase = part.kind.describe(names);
+            let action = match self.parts.iter().filter(|other| other.kind == part.kind).count() {
+                1 => phrase,
+                copies => format!("{phrase} ({copies} copies)"),
+            };
+            if !actions.contains(&action) {
+                actions.push(action);
+            }
+        }
+        actions
+    }
+}
+
 impl LogicalClocks {
     /// Returns the process names: Server 1, Server 2, and so on.
     pub fn names(&self) -> &[String] {

@@ -101,8 +101,7 @@ pub(super) fn description(world: &LogicalClocks, explanation: &Explanation) -> S
         format!("{} each have a timeline.", join_names(world.names())),
     ];
     for (index, event) in world.events().iter().enumerate() {
-        let actions: Vec<String> =
-            event.parts.iter().map(|part| part.kind.describe(world.names())).collect();
+        let actions = event.actions(world.names());
         sentences.push(format!(
             "At {}, {} {}, with timestamp {}.",
             event_name(index),
