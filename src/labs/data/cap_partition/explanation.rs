@@ -14,26 +14,26 @@ impl Outcome {
     /// Words the outcome. The headline sums up the script or, once the reader has acted, gives the
     /// response that the reader is waiting for.
     pub fn explain(self, bank: &Bank) -> Explanation {
-        let explanation =
+        let opening = bank.params.opening_balance;
+        let summary =
             if bank.follows_script { self.explain_script(bank) } else { explain_latest(bank) };
-        Explanation { callout: self.callout(bank.params.opening_balance), ..explanation }
-    }
 
-    fn callout(self, opening: i64) -> Option<String> {
-        Some(match self {
-            Self::LostPayments(lost) => {
-                format!("The sites paid separately, and the merge lost ${lost}.")
-            }
-            Self::Overdrawn(paid) => format!("The bank paid ${paid} from a ${opening} balance."),
-            Self::Wrong(request) => why_wrong(&request),
-            Self::Failed(request) => why_failed(&request),
-            Self::Idle => format!("Three sites each keep a copy of one ${opening} account."),
-            Self::Waited(site, latency) => {
-                format!("{} took {latency}, because it asked another site.", site.name())
-            }
-            Self::Replicated => "Every site has the new balance.".to_owned(),
-            Self::Serving => return None,
-        })
+        match self {
+            Self::LostPayments(lost) => with_stale_payment(summary, bank)
+                .with_callout(format!("The sites paid separately, and the merge lost ${lost}.")),
+            Self::Overdrawn(paid) => with_stale_payment(summary, bank)
+                .with_callout(format!("The bank paid ${paid} from a ${opening} balance.")),
+            Self::Wrong(request) => summary.with_callout(why_wrong(&request)),
+            Self::Failed(request) => summary.with_callout(why_failed(&request)),
+            Self::Idle => summary
+                .with_callout(format!("Three sites each keep a copy of one ${opening} account.")),
+            Self::Waited(site, latency) => summary.with_callout(format!(
+                "{} took {latency}, because it asked another site.",
+                site.name()
+            )),
+            Self::Replicated => summary.with_callout("Every site has the new balance."),
+            Self::Serving => summary,
+        }
     }
 
     fn explain_script(self, bank: &Bank) -> Explanation {
@@ -70,6 +70,22 @@ impl Outcome {
                 .violating(&[CONSISTENT, AVAILABLE]),
         }
     }
+}
+
+/// Adds the first payment from a stale balance to a headline that is about a later request.
+fn with_stale_payment(summary: Explanation, bank: &Bank) -> Explanation {
+    let earlier = bank.requests.split_last().map_or(&[][..], |(_, earlier)| earlier);
+    let payment =
+        earlier.iter().find(|request| request.has_reply(Reply::Paid) && request.is_wrong());
+    let Some(payment) = payment.filter(|_| !bank.follows_script) else { return summary };
+
+    let cause = match payment.staleness {
+        Some(Staleness::CutOff) => "while cut off",
+        Some(Staleness::InFlight) => "before an update arrived",
+        Some(Staleness::Missed) | None => "from a wrong balance",
+    };
+    let headline = format!("{} Earlier, {} paid {cause}.", summary.headline, payment.site.name());
+    Explanation { headline, ..summary }
 }
 
 fn why_wrong(request: &ClientRequest) -> String {

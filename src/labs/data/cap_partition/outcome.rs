@@ -1,6 +1,6 @@
 //! The worst thing that is true of the bank at one moment, or else why nothing is wrong.
 
-use hb_sim::Micros;
+use hb_sim::{History, Micros};
 
 use super::event::Wait;
 use super::narration::{converged_balance, lost_dollars, total_paid};
@@ -28,7 +28,8 @@ pub(super) enum Outcome {
 }
 
 impl Outcome {
-    pub fn of(bank: &Bank) -> Self {
+    pub fn at(history: &History<Bank>, at: Micros) -> Self {
+        let bank = &history.world_at(at);
         if let Some(lost) = lost_dollars(bank) {
             return Self::LostPayments(lost);
         }

@@ -91,3 +91,9 @@ fn each_invariant_can_be_untested_hold_or_fail() {
         assert_eq!(invariant_status(failing, id), InvariantStatus::Violated);
     }
 }
+
+#[test]
+fn a_later_read_does_not_hide_the_stale_payment() {
+    let headline = explanation_of("scenario=double-spend;do=179ms:read:n3;at=190ms").headline;
+    assert!(headline.ends_with("Earlier, East paid while cut off."), "{headline}");
+}

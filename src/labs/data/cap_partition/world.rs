@@ -65,7 +65,7 @@ impl World for Bank {
 
     fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
         let bank = history.world_at(at);
-        Some(Outcome::of(&bank).explain(&bank))
+        Some(Outcome::at(history, at).explain(&bank))
     }
 
     fn properties() -> &'static [Property<Self>] {

@@ -32,7 +32,7 @@ const MAX_MESSAGES: usize = 12;
 pub fn draw(history: &History<Bank>, at: Micros, canvas: Canvas) -> Scene {
     let at = at.min(history.end());
     let bank = history.world_at(at);
-    let explanation = Outcome::of(&bank).explain(&bank);
+    let explanation = Outcome::at(history, at).explain(&bank);
     let description = format!("{} {}", explanation.headline, describe_state(&bank));
     let mut painter =
         Painter { scene: Scene::new(canvas, description), layout: Layout { canvas }, bank: &bank };
