@@ -12,31 +12,27 @@ use hb_sim::{Explanation, capitalize, join_names};
 impl Outcome {
     /// Words the outcome, given the world that it was read from.
     pub(super) fn explain(&self, world: &Checker) -> Explanation {
-        let headline = if world.operations().is_empty() {
-            "The history is empty. Add a write and a read.".to_owned()
-        } else if world.returned.is_empty() {
-            "No operation has returned yet.".to_owned()
-        } else {
-            world.verdict(world.model)
-        };
+        if world.operations().is_empty() {
+            return Explanation::new("The history is empty. Add a write and a read.")
+                .with_callout("The history is empty.");
+        }
+        if world.returned.is_empty() {
+            return Explanation::new("No operation has returned yet.")
+                .with_callout("No request has been answered yet.");
+        }
 
-        let violations = if self.impossible.is_empty() { &[] } else { invariants::IDS };
-        Explanation::new(headline).with_callout(callout(world, self)).violating(violations)
+        let verdict = Explanation::new(world.verdict(world.model));
+        match self.impossible.first() {
+            Some(&read) => {
+                verdict.with_callout(violation(world, self, read)).violating(invariants::IDS)
+            }
+            None => verdict.with_callout(why_allowed(world, self)),
+        }
     }
 }
 
-/// Explains the verdict. A line break marks where a phone wraps it.
-fn callout(world: &Checker, outcome: &Outcome) -> String {
-    if let Some(&read) = outcome.impossible.first() {
-        return violation(world, outcome, read);
-    }
-
-    if world.operations().is_empty() {
-        return "The history is empty.".to_owned();
-    }
-    if world.returned.is_empty() {
-        return "No request has been answered yet.".to_owned();
-    }
+/// Says why the model allows the history. A line break marks where a phone wraps it.
+fn why_allowed(world: &Checker, outcome: &Outcome) -> String {
     if world.model.is_session_guarantee() {
         return "No read breaks this guarantee.".to_owned();
     }

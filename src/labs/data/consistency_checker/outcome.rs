@@ -1,6 +1,8 @@
 //! Reads the checker's findings at one moment: an order for as many results as possible, and the
 //! reads that are left over.
 
+use hb_sim::{History, Micros};
+
 use super::{Checker, OpSet, Operation};
 
 /// How a single copy of the data could have produced the history so far. Operations are indices.
@@ -8,7 +10,8 @@ use super::{Checker, OpSet, Operation};
 pub(super) struct Outcome {
     /// The operations that the model allows together.
     pub allowed: OpSet,
-    /// The reads that contradict the results before them, in the order that they returned.
+    /// The reads that contradict the results before them. The first is part of the conflict that
+    /// the verdict describes.
     pub impossible: Vec<usize>,
     /// The order in which `allowed` takes effect. A session guarantee has none.
     pub order: Vec<usize>,
@@ -17,7 +20,8 @@ pub(super) struct Outcome {
 }
 
 impl Outcome {
-    pub(super) fn of(world: &Checker) -> Self {
+    pub(super) fn at(history: &History<Checker>, at: Micros) -> Self {
+        let world = history.world_at(at);
         let model = world.model;
         let operations = world.operations();
         let mut allowed = world.checked_operations();
@@ -37,6 +41,12 @@ impl Outcome {
                     impossible.push(read);
                 }
             }
+        }
+
+        if impossible.len() > 1
+            && let Some(conflict) = world.conflict()
+        {
+            impossible.sort_by_key(|read| !conflict.operations.contains(*read));
         }
 
         let client = impossible.first().map_or(world.shown_client, |read| operations[*read].client);

@@ -12,7 +12,7 @@ use super::{Checker, Model, scene};
 hb_test_support::random_run_tests!(scene, check);
 
 fn check(sample: &Sample<'_, Checker>) {
-    let outcome = Outcome::of(sample.world);
+    let outcome = Outcome::at(sample.history, sample.at);
     check_picture(sample, &outcome);
     check_causes(sample.world, &outcome);
 

@@ -14,6 +14,13 @@ use hb_sim::{InvariantStatus, Run};
 hb_test_support::lab_helpers!(Checker);
 
 #[test]
+fn the_headline_and_the_callout_blame_the_same_read() {
+    let explanation = explanation_of("input=a:wx1:0-10,b:rx0:20-30,c:rx7:40-50;at=end");
+    assert!(explanation.headline.contains("Cleo’s R(x) = 7"));
+    assert_eq!(explanation.callout.unwrap(), "Nobody wrote x = 7.");
+}
+
+#[test]
 fn each_invariant_depends_on_a_read() {
     for id in invariants::IDS {
         let status = |read| invariant_status(&format!("input=a:wx1:0-10{read}"), id);

@@ -150,7 +150,7 @@ impl World for Checker {
 
     fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
         let world = history.world_at(at);
-        Some(Outcome::of(&world).explain(&world))
+        Some(Outcome::at(history, at).explain(&world))
     }
 
     fn properties() -> &'static [Property<Self>] {

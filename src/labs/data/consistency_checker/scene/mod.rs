@@ -35,7 +35,7 @@ pub fn draw(history: &History<Checker>, at: Micros, canvas: Canvas) -> Scene {
     let now = at.signed() / MS;
     let world = history.world_at(at);
     let operations = world.operations();
-    let outcome = Outcome::of(&world);
+    let outcome = Outcome::at(history, at);
 
     let started = OpSet::matching(operations, |operation| operation.start <= now);
     let has_copy = !world.model.is_session_guarantee();
@@ -91,7 +91,7 @@ pub fn draw(history: &History<Checker>, at: Micros, canvas: Canvas) -> Scene {
 pub fn stats(history: &History<Checker>, at: Micros) -> Vec<Stat> {
     let world = history.world_at(at.min(history.end()));
     let reads = world.returned.filter(world.operations(), |operation| !operation.is_write);
-    let impossible = Outcome::of(&world).impossible.len();
+    let impossible = Outcome::at(history, at).impossible.len();
 
     let tone = if impossible == 0 { Tone::Ink } else { Tone::Red };
     vec![
