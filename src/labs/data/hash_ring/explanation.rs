@@ -13,31 +13,49 @@ use super::{EventKind, HashRing, Params, Share, format_thousands};
 
 const NO_SERVERS: &str = "No server is left to own the keys.";
 
-/// Explains a moment. The headline is about all the keys, and the callout may follow one of them.
-pub(super) fn explain(moment: &Moment<'_>) -> Explanation {
-    let world = moment.world;
-    let callout = if moment.has_ring() { ring_callout(moment) } else { columns_callout(moment) };
-    let Some(event) = world.last() else { return Explanation::new(&callout).with_callout(callout) };
+impl Outcome<'_> {
+    /// Words the outcome. The headline is about all the keys, and the callout may follow one.
+    pub fn explain(self, moment: &Moment<'_>) -> Explanation {
+        let summary = || summarize(moment);
+        match self {
+            Self::NoServers => Explanation::new(NO_SERVER_AVAILABLE)
+                .with_callout(NO_SERVERS)
+                .violating(&[LIVE_REPLICA]),
+            Self::Unavailable(share) => {
+                summary().with_callout(format!("{share} of the keys have no live replica."))
+            }
+            Self::LostKey(lookup) => summary().with_callout(lost_key(lookup)),
+            Self::Lookup(lookup) if lookup.is_hot => summary().with_callout(hot_key(lookup)),
+            _ if !moment.has_ring() => summary().with_callout(columns_callout(moment)),
+            Self::Lookup(lookup) => summary().with_callout(ring_lookup(moment, lookup)),
+            Self::Change(change) => summary().with_callout(movement(change)),
+            Self::Balance => summary().with_callout(balance(moment)),
+        }
+    }
+}
 
-    let explanation = match (Outcome::of(moment), summarize_change(world)) {
-        (Outcome::NoServers, _) => Explanation::new(NO_SERVER_AVAILABLE).violating(&[LIVE_REPLICA]),
-        (_, None) if moment.is_skewed() && matches!(event.kind, EventKind::Started { .. }) => {
+/// Says what the last event did to all the keys.
+fn summarize(moment: &Moment<'_>) -> Explanation {
+    let world = moment.world;
+    let Some(event) = world.last() else { return Explanation::new(balance(moment)) };
+
+    match summarize_change(world) {
+        None if moment.is_skewed() && matches!(event.kind, EventKind::Started { .. }) => {
             Explanation::new(format!(
                 "The hot key gets {} of all requests, and the busiest server gets {}.",
                 percent(moment.hot_key_share()),
                 percent(world.hottest_share())
             ))
         }
-        (_, None) => Explanation::new(event.describe(world.params())),
-        (_, Some(summary)) if event.unavailable > Share::NONE => {
+        None => Explanation::new(event.describe(world.params())),
+        Some(summary) if event.unavailable > Share::NONE => {
             Explanation::new(summary).violating(&[LIVE_REPLICA])
         }
-        (_, Some(summary)) if moment.is_shuffled() => {
+        Some(summary) if moment.is_shuffled() => {
             Explanation::new(summary).violating(&[LEAST_MOVEMENT])
         }
-        (_, Some(summary)) => Explanation::new(summary),
-    };
-    explanation.with_callout(callout)
+        Some(summary) => Explanation::new(summary),
+    }
 }
 
 /// Says how many keys the last event moved or lost, if it changed a server.
@@ -54,9 +72,15 @@ fn summarize_change(world: &HashRing) -> Option<String> {
     let opening = capitalize(&change);
 
     let lost = event.unavailable;
-    if lost > Share::NONE {
+    if world.has_new_loss() {
         return Some(format!(
             "{opening}: {lost} of keys have no live replica, and {share} move on the ring."
+        ));
+    }
+    if lost > Share::NONE {
+        return Some(format!(
+            "When {change}, {share} of keys move. An earlier failure still leaves {lost} with no \
+             live replica."
         ));
     }
 
@@ -108,19 +132,6 @@ fn scheme_phrase(scheme: Scheme, ring: &Ring) -> String {
         Scheme::Rendezvous => "with rendezvous hashing".to_owned(),
         Scheme::Jump => "with jump hashing".to_owned(),
         Scheme::Bounded { .. } => "with bounded loads".to_owned(),
-    }
-}
-
-/// Explains a scheme that has a ring.
-fn ring_callout(moment: &Moment<'_>) -> String {
-    match Outcome::of(moment) {
-        Outcome::NoServers => NO_SERVERS.to_owned(),
-        Outcome::Unavailable(share) => format!("{share} of the keys have no live replica."),
-        Outcome::LostKey(lookup) => lost_key(lookup),
-        Outcome::Lookup(lookup) if lookup.is_hot => hot_key(lookup),
-        Outcome::Lookup(lookup) => ring_lookup(moment, lookup),
-        Outcome::Change(change) => movement(change),
-        Outcome::Balance => balance(moment),
     }
 }
 
@@ -186,7 +197,8 @@ fn balance(moment: &Moment<'_>) -> String {
 
     let name = server_name(busiest);
     let share = percent(share);
-    if moment.has_one_point_each() && moment.world.params().scheme == Scheme::Ring {
+    let has_one_arc_each = moment.has_one_point_each() && !moment.is_weighted();
+    if has_one_arc_each && moment.world.params().scheme == Scheme::Ring {
         format!("{name} has the longest arc, with {share} of the keys.")
     } else {
         format!("{name} has the most keys: {share}.")
@@ -195,13 +207,6 @@ fn balance(moment: &Moment<'_>) -> String {
 
 /// Explains a scheme that has no ring.
 fn columns_callout(moment: &Moment<'_>) -> String {
-    let Some(lookup) = &moment.lookup else {
-        return NO_SERVERS.to_owned();
-    };
-    if lookup.is_hot {
-        return hot_key(lookup);
-    }
-
     match (moment.world.params().scheme, moment.change) {
         (_, Some(change)) if change.effect.moved == Share::NONE => {
             if change.kind.is_ignored_by(moment.world.params().scheme) {

@@ -206,6 +206,11 @@ impl<'a> Moment<'a> {
         self.world.params().virtual_nodes == 1
     }
 
+    /// Returns whether any server has a weight other than the default.
+    pub fn is_weighted(&self) -> bool {
+        self.servers.iter().any(|server| server.weight != Node::new(server.id).weight)
+    }
+
     pub fn is_skewed(&self) -> bool {
         self.world.params().popularity != Popularity::Uniform
     }

@@ -24,12 +24,13 @@ pub(super) enum Outcome<'a> {
 }
 
 impl<'a> Outcome<'a> {
+    /// Takes a moment instead of a time, because the key that the reader typed isn't in the run.
     pub fn of(moment: &'a Moment<'_>) -> Self {
         if moment.world.serving() == 0 {
             return Self::NoServers;
         }
 
-        let unavailable = moment.world.last().map_or(Share::NONE, |event| event.unavailable);
+        let unavailable = moment.world.unavailable();
         match (&moment.lookup, moment.change) {
             (Some(lookup), _) if lookup.is_typed && moment.world.is_lost(lookup.key.hash) => {
                 Self::LostKey(lookup)

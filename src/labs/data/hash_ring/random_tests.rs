@@ -28,6 +28,14 @@ fn check_picture(sample: &Sample<'_, HashRing>, moment: &Moment<'_>) {
         let sentence = format!("Server {} is down.", server_name(server.id));
         assert_eq!(sample.scene.description().contains(&sentence), !server.up);
 
+        if !server.up && sample.scene.text_of("down").is_none() {
+            let id = server.id;
+            let own = sample.world.ring().points().filter(|(_, owner)| *owner == id);
+            let points = own.map(|(hash, _)| format!("point/{id}/{hash:x}"));
+            let mut keys = [format!("row/{id}"), format!("server/{id}")].into_iter().chain(points);
+            assert!(keys.any(|key| sample.scene.fault_of(&key).is_some()), "{sentence}");
+        }
+
         for part in ["row", "server"] {
             let key = format!("{part}/{}", server.id);
             if sample.scene.text_of(&format!("{key}/name")).is_some() {

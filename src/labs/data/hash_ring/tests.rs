@@ -91,6 +91,13 @@ fn only_a_recovery_brings_back_keys_with_no_live_replica() {
 }
 
 #[test]
+fn a_later_change_is_not_blamed_for_lost_keys() {
+    let link = "scenario=one-point;keys=500;replicas=1;at=end;do=1s:fail:n2";
+    assert!(explanation_of(link).headline.starts_with("Server B fails:"));
+    assert!(explanation_of(&format!("{link},2s:add:100%")).headline.contains("An earlier failure"));
+}
+
+#[test]
 fn experiment_uses_run_parameters() {
     let mut experiment = (LAB.experiment.unwrap())(&parse_run("nodes=3;vnodes=7"));
 

@@ -8,9 +8,10 @@ use super::declaration::{
 use super::event::{Event, EventKind, Extremes, NO_NODE, Rejection};
 use super::moment::{Focus, Moment};
 use super::movement::{self, Effect, SAMPLE_SIZE, SampledRing};
+use super::outcome::Outcome;
 use super::params::{Params, max_node_id};
 use super::share::Share;
-use super::{Metric, explanation, invariants};
+use super::{Metric, invariants};
 use hb_sim::{
     Action, Config, EventClass, Explanation, History, Lab, Micros, Property, Queue, World, cast,
 };
@@ -29,6 +30,8 @@ pub struct HashRing {
     last: Option<Event>,
     /// The ring before the last event, if that event changed it.
     before: Option<Arc<SampledRing>>,
+    /// The share of keys that had no live replica before the last change.
+    unavailable_before: Share,
     /// Earlier rings whose points changed while some keys had no live replica. Nothing could copy
     /// those keys, so they wait for one of their old servers to recover.
     stranded: Vec<Arc<Ring>>,
@@ -82,6 +85,16 @@ impl HashRing {
     /// Like [`Self::sample`], with requests that follow the run's key popularity.
     pub fn weighted_sample(&self) -> &Placement {
         self.sampled.weighted_keys()
+    }
+
+    /// Returns the share of keys that have no live replica.
+    pub(super) fn unavailable(&self) -> Share {
+        self.last().map_or(Share::NONE, |event| event.unavailable)
+    }
+
+    /// Returns whether the last change left more keys with no live replica.
+    pub(super) fn has_new_loss(&self) -> bool {
+        self.unavailable() > self.unavailable_before
     }
 
     /// Returns the number of nodes that serve keys.
@@ -165,6 +178,7 @@ impl HashRing {
         let after = SampledRing::new(self.params, ring);
         let effect = Effect::between(&self.sampled, &after, node, kind);
 
+        self.unavailable_before = self.unavailable();
         self.before = Some(Arc::clone(&self.sampled));
         self.sampled = Arc::new(after);
         self.make_event(node, kind, Some(effect))
@@ -288,6 +302,7 @@ impl World for HashRing {
             queue,
             last: None,
             before: None,
+            unavailable_before: Share::NONE,
             stranded: Vec::new(),
         }
     }
@@ -344,7 +359,9 @@ impl World for HashRing {
     }
 
     fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {
-        Some(explanation::explain(&Moment::new(&history.world_at(at), &Focus::Example)))
+        let world = history.world_at(at);
+        let moment = Moment::new(&world, &Focus::Example);
+        Some(Outcome::of(&moment).explain(&moment))
     }
 
     fn properties() -> &'static [Property<Self>] {

@@ -5,7 +5,8 @@ use hb_diagram::scene::{Callout, Canvas, Dot, Label, Link, Pill, Point, Rect, Ro
 use hb_theory::hashing::Node;
 
 use super::{
-    KEY_RADIUS_PER_PITCH, TARGET_SIZE, add_target, server_bounds, server_icon, server_tone, wording,
+    KEY_RADIUS_PER_PITCH, TARGET_SIZE, add_target, note_down_servers, server_bounds, server_icon,
+    server_tone, wording,
 };
 use crate::hash_ring::moment::{Lookup, Moment, Side};
 use crate::hash_ring::names::server_name;
@@ -76,6 +77,11 @@ pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, callout: &str, canvas
 
     let center = painter.centered_at(layout.callout_y);
     scene.add("callout", Callout::new(callout, center, layout.columns.width()));
+
+    let has_failures = moment.world.ring().nodes().iter().any(|server| !server.up);
+    if has_failures && moment.servers.len() > MAX_COLUMNS {
+        note_down_servers(scene, moment, canvas);
+    }
 }
 
 /// Divides `area` among the servers that are drawn.

@@ -13,16 +13,18 @@ mod stats;
 mod tests;
 mod wording;
 
-use hb_diagram::scene::{Actor, Canvas, Fault, Icon, Point, Rect, Scene, Target, Tone};
+use hb_diagram::scene::{
+    Actor, Align, Canvas, Fault, Icon, Label, Point, Rect, Scene, Target, Tone,
+};
 use hb_sim::{History, Micros};
 use hb_theory::hashing::Node;
 
 pub use self::stats::{focused_stats, stats};
 use super::HashRing;
-use super::explanation::explain;
 pub use super::moment::{EXAMPLE_KEY, Focus};
 use super::moment::{Key, Moment};
 use super::names::server_name;
+use super::outcome::Outcome;
 
 /// A server's height, relative to its width.
 const SERVER_ASPECT: f64 = 0.88;
@@ -41,7 +43,7 @@ pub fn draw(history: &History<HashRing>, at: Micros, canvas: Canvas) -> Scene {
 /// Like [`draw`], for one state of the run and the given focus.
 pub fn draw_focused(world: &HashRing, focus: &Focus, canvas: Canvas) -> Scene {
     let moment = Moment::new(world, focus);
-    let explanation = explain(&moment);
+    let explanation = Outcome::of(&moment).explain(&moment);
     let callout = explanation.callout.as_deref().unwrap_or_default();
 
     let mut scene = Scene::new(canvas, wording::description(world, &explanation));
@@ -82,6 +84,23 @@ fn server_bounds(center: Point, width: f64) -> Rect {
 fn server_icon(server: Node, bounds: Rect) -> Actor {
     let fault = (!server.up).then_some(Fault::Crashed);
     Actor::new(Icon::Server, bounds, server_tone(server.id)).fault(fault)
+}
+
+/// Says which servers are down, in a scene that is too crowded to draw them all. Their names go
+/// along the bottom edge if they fit, and otherwise a shorter note goes in a corner.
+fn note_down_servers(scene: &mut Scene, moment: &Moment<'_>, canvas: Canvas) {
+    let [long, short] = wording::down_servers(moment.world);
+    let bottom = canvas.pick(Point::new(2.0, 283.0), Point::new(656.0, 409.0));
+    let align = canvas.pick(Align::Start, Align::End);
+
+    let places = [
+        (&long, bottom),
+        (&short, bottom),
+        (&short, Point { y: 264.0, ..bottom }),
+        (&short, Point { y: 54.0, ..bottom }),
+    ];
+    let labels = places.map(|(text, at)| Label::new(text, at, Tone::Red).size(12.0).align(align));
+    scene.add_first_that_fits("down", labels);
 }
 
 /// Makes `bounds` fail or recover a server, unless it has left.

@@ -7,8 +7,8 @@ use hb_theory::hashing::{Node, NodeFilter};
 
 use super::spacing::{Gaps, Spacing};
 use super::{
-    TARGET_SIZE, add_target, arcs, key_tone, loads, server_bounds, server_icon, server_tone,
-    wording,
+    TARGET_SIZE, add_target, arcs, key_tone, loads, note_down_servers, server_bounds, server_icon,
+    server_tone, wording,
 };
 use crate::hash_ring::moment::{Change, Key, Lookup, Moment, turns};
 use crate::hash_ring::names::server_name;
@@ -141,6 +141,9 @@ pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, callout: &str, canvas
         _ => painter.longest_move(),
     }
     painter.note();
+    if moment.world.ring().nodes().iter().any(|server| !server.up && !painter.marks(server.id)) {
+        note_down_servers(scene, moment, canvas);
+    }
 }
 
 /// Returns the hash and the server of each point, starting with the changed server's.
@@ -158,6 +161,10 @@ fn visible_points(moment: &Moment<'_>) -> Vec<(u64, Node)> {
         ring.points().filter_map(|(hash, id)| Some((hash, server(id)?))).collect();
     points.sort_by_key(|(_, server)| !moment.is_changed(server.id));
     points
+}
+
+fn point_key(server: u16, hash: u64) -> String {
+    format!("point/{server}/{hash:x}")
 }
 
 /// Makes room for each server and key, if the keys are drawn.
@@ -223,6 +230,13 @@ impl Painter<'_> {
         self.hot_key.is_some_and(|key| key.owner != id)
     }
 
+    /// Returns whether a server is marked as down, in the list or on the ring.
+    fn marks(&self, id: u16) -> bool {
+        let own = self.points.iter().filter(|(_, server)| server.id == id);
+        let mut keys = own.map(|(hash, _)| point_key(id, *hash)).chain([format!("row/{id}")]);
+        keys.any(|key| self.scene.fault_of(&key).is_some())
+    }
+
     fn note(&mut self) {
         let Some(text) = wording::ring_note(self.moment.world.ring()) else { return };
         let anchor =
@@ -256,7 +270,7 @@ impl Painter<'_> {
             self.scene.add(format!("arcs/{id}"), if is_faint { marks.faint() } else { marks });
         }
 
-        if world.last().is_some_and(|event| event.unavailable > Share::NONE) {
+        if world.unavailable() > Share::NONE {
             let rings: Vec<_> = world.replica_rings().collect();
             let lost = arcs::by_server(&rings, |hash| {
                 ring.owner(hash, NodeFilter::All).filter(|_| self.moment.world.is_lost(hash))
@@ -302,7 +316,7 @@ impl Painter<'_> {
         let mut icons = Vec::new();
         let mut ticks = Vec::new();
         for (hash, server) in points {
-            let key = format!("point/{}/{hash:x}", server.id);
+            let key = point_key(server.id, hash);
             let position = self.spacing.place(turns(hash));
 
             let is_server = has_names && self.moment.has_one_point_each();
@@ -500,7 +514,9 @@ impl Painter<'_> {
     fn spokes(&mut self) {
         let subject = self.moment.relieved_server().or_else(|| self.moment.busiest());
         let Some(server) = subject.and_then(|(id, _)| self.moment.world.node(id)) else { return };
-        let hub = self.hub(server, format!("at {}", wording::points_each(self.moment)), Tone::Ink);
+        let count = self.points.iter().filter(|(_, owner)| owner.id == server.id).count();
+        let fact = format!("at {}", wording::counted(count as u64, "point"));
+        let hub = self.hub(server, fact, Tone::Ink);
 
         let own = self.points.iter().filter(|(_, owner)| owner.id == server.id);
         let ends = own.map(|(hash, _)| self.on_ring(turns(*hash)));

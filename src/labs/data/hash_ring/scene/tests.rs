@@ -227,3 +227,27 @@ fn crowded_servers_stay_on_the_ring() {
         assert!(!parts.any(|(key, _)| key.starts_with("point/") && key.ends_with("/stem")));
     }
 }
+
+#[test]
+fn a_crowded_scene_says_that_servers_are_down() {
+    let failures: Vec<String> = (1..=12).map(|id| format!("{id}s:fail:n{id}")).collect();
+    for settings in ["vnodes=1", "vnodes=100", "scheme=modulo"] {
+        let history = simulate(&format!("nodes=30;keys=100;{settings};do={}", failures.join(",")));
+        for canvas in Canvas::ALL {
+            assert!(draw(&history, history.end(), canvas).text_of("down").is_some(), "{settings}");
+        }
+    }
+}
+
+#[test]
+fn a_resized_server_has_its_own_number_of_points() {
+    let link = "vnodes=3;keys=100;do=1s:weigh:n1:200%,2s:weigh:n1:200%";
+    assert_eq!(final_text(&format!("{link};nodes=1"), "hub/fact"), "at 6 points");
+    assert_eq!(final_text(&format!("{link};nodes=10"), "above"), "Weight 100% gets");
+}
+
+#[test]
+fn an_old_remainder_names_its_server_if_that_was_renumbered() {
+    let choice = final_text("scheme=modulo;nodes=5;keys=100;do=1s:fail:n1", "choice/Before");
+    assert_eq!(choice, "Before: 24 mod 5 = 4 (E)");
+}

@@ -21,19 +21,25 @@ pub(super) fn example_title(moment: &Moment<'_>, lookup: &Lookup) -> String {
     }
 }
 
-/// Returns a long and a short way to say how a key's server is chosen.
-pub(super) fn choice(moment: &Moment<'_>, key: Key, side: Side) -> Option<[String; 2]> {
+/// Returns ways to say how a key's server is chosen, longest first.
+pub(super) fn choice(moment: &Moment<'_>, key: Key, side: Side) -> Option<[String; 3]> {
+    let owner = key.owner_on(side)?;
     let hash = moment.short_hash(key);
     let result = match moment.divisor(side) {
         Some(divisor) => format!("{hash} mod {divisor} = {}", hash % divisor),
-        None => format!("Server {}", server_name(key.owner_on(side)?)),
+        None => format!("Server {}", server_name(owner)),
     };
     let prefix = match side {
         Side::Before => "Before: ",
         Side::Now if moment.change.is_some() => "Now: ",
         Side::Now => "",
     };
-    Some([format!("{prefix}{result}"), result])
+
+    // The columns show the current remainders, and a change can renumber the old owner.
+    let remainders = moment.divisor(side).zip(moment.remainder_of(owner));
+    let is_renumbered = remainders.is_some_and(|(divisor, now)| hash % divisor != now as u64);
+    let suffix = if is_renumbered { format!(" ({})", server_name(owner)) } else { String::new() };
+    Some([format!("{prefix}{result}{suffix}"), format!("{result}{suffix}"), result])
 }
 
 /// Returns the ring's main result, between the lines above and below it.
@@ -59,11 +65,14 @@ pub(super) fn headline(moment: &Moment<'_>) -> [String; 3] {
         None if moment.shows_individual_keys => {
             ["Each key goes", "clockwise", "to the next server"].map(str::to_owned)
         }
+        None if moment.is_weighted() => {
+            ["Weight 100% gets".to_owned(), points_each(moment), "on the ring".to_owned()]
+        }
         None => ["Each server sits at".to_owned(), points_each(moment), "on the ring".to_owned()],
     }
 }
 
-pub(super) fn points_each(moment: &Moment<'_>) -> String {
+fn points_each(moment: &Moment<'_>) -> String {
     counted(moment.world.params().virtual_nodes.into(), "point")
 }
 
@@ -88,9 +97,20 @@ pub(super) fn ring_note(ring: &Ring) -> Option<String> {
     arcs::is_sampled(ring).then(|| format!("The colors are a sample of {points}"))
 }
 
-fn counted(count: u64, noun: &str) -> String {
+pub(super) fn counted(count: u64, noun: &str) -> String {
     let ending = if count == 1 { "" } else { "s" };
     format!("{} {noun}{ending}", format_thousands(count))
+}
+
+/// Returns a long and a short way to say which servers are down.
+pub(super) fn down_servers(world: &HashRing) -> [String; 2] {
+    let down = world.ring().nodes().iter().filter(|server| !server.up);
+    let names: Vec<String> = down.map(|server| server_name(server.id)).collect();
+    let subject = match names.as_slice() {
+        [name] => name.clone(),
+        _ => names.len().to_string(),
+    };
+    [format!("Down: {}", join_names(&names)), format!("{subject} down")]
 }
 
 /// Returns a word for a server that is down, is drained, or has just changed.
