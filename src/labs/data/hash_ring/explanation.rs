@@ -3,7 +3,7 @@
 use hb_sim::{Explanation, capitalize};
 use hb_theory::hashing::{NodeFilter, Ring, Scheme};
 
-use super::invariants::{LEAST_MOVEMENT, LIVE_REPLICA, NO_SERVER_AVAILABLE};
+use super::invariants::{LEAST_MOVEMENT, LIVE_REPLICA};
 use super::moment::{Change, Lookup, Moment};
 use super::movement::SAMPLE_SIZE;
 use super::names::server_name;
@@ -18,7 +18,7 @@ impl Outcome<'_> {
     pub fn explain(self, moment: &Moment<'_>) -> Explanation {
         let summary = || summarize(moment);
         match self {
-            Self::NoServers => Explanation::new(NO_SERVER_AVAILABLE)
+            Self::NoServers => Explanation::new("No server is available to serve keys.")
                 .with_callout(NO_SERVERS)
                 .violating(&[LIVE_REPLICA]),
             Self::Unavailable(share) => {

@@ -10,8 +10,6 @@ use hb_theory::hashing::Scheme;
 pub(super) const LEAST_MOVEMENT: &str = "least-movement";
 pub(super) const LIVE_REPLICA: &str = "copy-up";
 
-pub(super) const NO_SERVER_AVAILABLE: &str = "No server is available to serve keys.";
-
 /// The invariants, in display order.
 pub(super) const ALL: &[Property<HashRing>] = &[
     Property::new(LEAST_MOVEMENT, "Only the changed server’s keys move")
@@ -66,16 +64,16 @@ fn has_live_replica(world: &HashRing) -> Result<(), Violation> {
     };
 
     if event.extremes.is_none() {
-        return violated(NO_SERVER_AVAILABLE);
+        return violated("No server was available to serve keys.");
     }
 
     if event.unavailable > Share::NONE {
         let reason = match world.params().replicas {
-            1 => "their only replica is down".to_owned(),
-            2 => "both of their replicas are down".to_owned(),
-            copies => format!("all {copies} of their replicas are down"),
+            1 => "their only replica was down".to_owned(),
+            2 => "both of their replicas were down".to_owned(),
+            copies => format!("all {copies} of their replicas were down"),
         };
-        return violated(format!("{} of keys are unavailable: {reason}.", event.unavailable));
+        return violated(format!("{} of keys became unavailable: {reason}.", event.unavailable));
     }
     Ok(())
 }

@@ -247,3 +247,12 @@ proptest! {
         prop_assert_eq!(decoded.run, run);
     }
 }
+
+#[test]
+fn the_first_loss_is_reported_in_the_past_tense() {
+    let transcript = simulate("scenario=two-fail").transcript();
+    assert!(
+        transcript.contains("became unavailable: both of their replicas were down"),
+        "{transcript}"
+    );
+}
