@@ -3,7 +3,7 @@
 use hb_service_sim::Stats;
 use hb_service_views::format;
 use hb_sim::Explanation;
-use hb_sim::prose::format_thousands;
+use hb_sim::prose::{count_of, format_thousands};
 
 use super::invariants::KEEPS_UP;
 use super::outcome::{Finding, Outcome};
@@ -13,8 +13,11 @@ use super::world::{rejected, served_in_time};
 impl Outcome<'_> {
     /// Words the totals so far as the headline, and the finding as the callout.
     pub fn explain(&self) -> Explanation {
+        let mut sentences = vec![self.headline()];
+        sentences.extend(self.disturbances());
+
         Explanation {
-            headline: self.headline(),
+            headline: sentences.join(" "),
             callout: self.finding.map(|finding| callout(finding).to_owned()),
             violations: if self.is_violation { &[KEEPS_UP] } else { &[] },
         }
@@ -49,6 +52,21 @@ impl Outcome<'_> {
                 format!("{excess} Of the high-priority requests, {in_time} were served in time.")
             }
         }
+    }
+
+    /// Names the past events that shaped the totals, which the picture no longer shows.
+    fn disturbances(&self) -> Option<String> {
+        let mut events = Vec::new();
+        if self.has_had_burst {
+            events.push(format!(
+                "a burst of {}",
+                count_of(u64::from(self.state.params.burst), "request")
+            ));
+        }
+        if self.was_slow {
+            events.push("a slowdown".to_owned());
+        }
+        (!events.is_empty()).then(|| format!("Earlier, there was {}.", events.join(" and ")))
     }
 
     /// Says what became of the requests, if any are backed up, have failed, or are held back.

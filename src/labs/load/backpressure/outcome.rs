@@ -1,6 +1,7 @@
 //! What has become of the excess load by one moment, and why.
 
-use hb_service_sim::{Failure, Scope, Stats};
+use hb_service_sim::{Change, Failure, FaultKind, Scope, Stats};
+use hb_service_views::Period;
 use hb_sim::{History, Micros};
 
 use super::invariants::{KEEPS_UP, MAX_QUEUE};
@@ -13,6 +14,10 @@ pub(super) struct Outcome<'a> {
     pub state: State<'a>,
     /// The high-priority requests so far.
     pub critical: Stats,
+    /// Whether the totals include a burst.
+    pub has_had_burst: bool,
+    /// Whether the server was slow earlier, and no longer is.
+    pub was_slow: bool,
     pub finding: Option<Finding>,
     /// Whether the queue is so long now that it violates [`KEEPS_UP`].
     pub is_violation: bool,
@@ -44,8 +49,17 @@ impl<'a> Outcome<'a> {
     /// Reads the run up to `at`. Returns `None` if it couldn't be simulated.
     pub fn at(history: &'a History<Backpressure>, at: Micros) -> Option<Self> {
         let state = State::read(history.last(), at)?;
+        let recording = history.last().recording();
+        let has_slowed = recording.events_until(at).iter().any(
+            |event| matches!(event.change, Change::Fault(FaultKind::Slow(factor)) if factor > 1.0),
+        );
+        let is_slow = state.server.faults.iter().any(|fault| matches!(fault, FaultKind::Slow(_)));
+        let counted = Period::so_far(recording, at).times();
+
         Some(Self {
-            critical: history.last().recording().until(CRITICAL, at),
+            critical: recording.until(CRITICAL, at),
+            has_had_burst: state.params.burst_at().is_some_and(|start| counted.contains(&start)),
+            was_slow: has_slowed && !is_slow,
             finding: Finding::of(&state),
             is_violation: state.server.queued as u64 > MAX_QUEUE
                 && history.is_violated(KEEPS_UP, at),

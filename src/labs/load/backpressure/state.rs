@@ -22,7 +22,7 @@ pub(super) struct State<'a> {
     pub totals: Stats,
     /// The mean latency of the latest responses.
     pub latency: Option<Micros>,
-    /// The period that counts as lately.
+    /// The period that counts as lately. It never reaches back past the start or end of a fault.
     pub recent: Period<'a>,
     /// Whether the producer has run out of credits lately.
     pub is_held_back: bool,
@@ -38,7 +38,9 @@ impl<'a> State<'a> {
 
         let past = recording.report.series(Scope::Overall).take(recording.completed(at));
         let window = Micros(params.length.0 * RECENT_INTERVALS / INTERVALS);
-        let recent = Period::recent(recording, at, window);
+        let unchanged = Period::since_last_change(recording, at).times();
+        let recent =
+            Period::recent(recording, at, window.min(unchanged.end.minus(unchanged.start)));
         let is_held_back = params.credits.is_some_and(|credits| {
             recent.series(ORDINARY).any(|stats| stats.in_flight.peak >= credits.into())
         });

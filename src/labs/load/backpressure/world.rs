@@ -32,7 +32,7 @@ pub(super) const INTERVALS: u64 = 40;
 
 impl Params {
     /// Returns when the burst arrives, if there is one: a quarter of the way through the run.
-    fn burst_at(&self) -> Option<Micros> {
+    pub(super) fn burst_at(&self) -> Option<Micros> {
         (self.burst > 0).then_some(Micros(self.length.0 / 4))
     }
 

@@ -67,3 +67,17 @@ fn a_burst_uses_no_credits() {
     let scene = small_scene("load=5%;credits=50;burst=200");
     assert!(!scene.text_of("credits").unwrap().starts_with('0'));
 }
+
+#[test]
+fn the_sending_rate_leaves_out_an_earlier_crash() {
+    let scene = small_scene("credits=1;load=200%;do=5s:crash:n1,9s:restart:n1");
+    let label = scene.text_of("sending-rate").unwrap();
+    let rate: u32 = label.trim_start_matches("sends ").trim_end_matches("/s").parse().unwrap();
+    assert!(rate <= 5, "{label}");
+}
+
+#[test]
+fn past_bursts_and_slowdowns_are_named() {
+    let scene = small_scene("load=20%;burst=10;do=1s:slow:n1,2s:restore:n1");
+    assert!(scene.description().contains("a burst of 10 requests and a slowdown"));
+}
