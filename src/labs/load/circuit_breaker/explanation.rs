@@ -11,8 +11,14 @@ use super::world::PRODUCT;
 impl Outcome {
     /// Words the status as the headline, and the finding as the callout.
     pub fn explain(&self) -> Explanation {
+        let mut sentences = vec![self.headline()];
+        if self.failed > 0 && !matches!(self.status, Status::Crashed(_)) {
+            sentences
+                .extend(self.last_crash.map(|tier| format!("Earlier, {} crashed.", tier.name)));
+        }
+
         Explanation {
-            headline: self.headline(),
+            headline: sentences.join(" "),
             callout: self.finding.map(|finding| callout(finding).to_owned()),
             violations: if self.is_violation { &[NO_CASCADE] } else { &[] },
         }
@@ -22,6 +28,7 @@ impl Outcome {
         let workers = format!("{} of product’s {} workers", self.blocked, PRODUCT.workers);
         let timeouts = format!("{} timed out", count_of(self.timed_out, "call"));
         let failures = format!("{} failed", count_of(self.failed, "page"));
+        let uptime = if self.has_cascaded { "has caught up" } else { "stays up" };
 
         match self.status {
             Status::Pending => "Pages are still loading.".to_owned(),
@@ -56,7 +63,7 @@ impl Outcome {
                 format!("The store is up, after {failures}. Delivery ties up {workers}.")
             }
             Status::Degraded { no_date } => format!(
-                "The store stays up: delivery ties up {workers}. So far, {} had no date, and \
+                "The store {uptime}: delivery ties up {workers}. So far, {} had no date, and \
                  {timeouts}.",
                 count_of(no_date, "page")
             ),

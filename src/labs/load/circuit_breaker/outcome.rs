@@ -1,13 +1,13 @@
 //! What has become of the store's pages at one moment, and why.
 
-use hb_service_sim::{BreakerState, Counter, Failure, Scope, Stats};
-use hb_service_views::Period;
+use hb_service_sim::{BreakerState, Change, Counter, Failure, FaultKind, Scope, Stats};
+use hb_service_views::{Period, Recording};
 use hb_sim::{History, Micros};
 
 use super::invariants::NO_CASCADE;
 use super::params::FailureMode;
 use super::state::{Pages, State};
-use super::world::{self, PRODUCT, Store, Tier};
+use super::world::{self, PRODUCT, Store, Tier, WEB};
 
 /// How far back the outcome looks to judge whether pages are loading.
 const RECENT: Micros = Micros::from_secs(2);
@@ -25,6 +25,10 @@ pub(super) struct Outcome {
     pub failed: u64,
     /// How many calls have timed out so far.
     pub timed_out: u64,
+    /// Whether pages have had to queue at any time so far.
+    pub has_cascaded: bool,
+    /// The last of web and product to have crashed, even if it has restarted.
+    pub last_crash: Option<Tier>,
     /// Whether the status is a queue, which has violated [`NO_CASCADE`].
     pub is_violation: bool,
 }
@@ -97,6 +101,7 @@ impl Outcome {
             _ => rejection(&state).or_else(|| workers(&state)).or_else(|| health(&state)),
         };
         let has_queue = matches!(status, Status::Cascade { .. } | Status::Backlog);
+        let has_cascaded = history.is_violated(NO_CASCADE, at);
 
         Self {
             status,
@@ -105,9 +110,21 @@ impl Outcome {
             queued: state.queued,
             failed: Period::so_far(store.recording(), at).sum(Scope::Overall, Stats::failed),
             timed_out: world::timeouts(&store),
-            is_violation: has_queue && history.is_violated(NO_CASCADE, at),
+            has_cascaded,
+            last_crash: last_crash(store.recording(), at),
+            is_violation: has_queue && has_cascaded,
         }
     }
+}
+
+fn last_crash(recording: &Recording, at: Micros) -> Option<Tier> {
+    let events = recording.events_until(at).iter().rev();
+    let mut crashes = events.filter(|event| event.change == Change::Fault(FaultKind::Crash));
+    crashes.find_map(|crash| {
+        [WEB, PRODUCT]
+            .into_iter()
+            .find(|tier| recording.nodes(tier.name).any(|node| node == crash.node))
+    })
 }
 
 fn status(store: &Store, state: &State<'_>) -> Status {

@@ -1,6 +1,6 @@
 //! What is true of the store's services and pages at one time.
 
-use hb_service_sim::{BreakerState, Call, Counter, Scope, Stats};
+use hb_service_sim::{BreakerState, Call, Counter, FaultKind, Scope, Stats};
 use hb_service_views::Recording;
 use hb_service_views::scene::Snapshot;
 use hb_sim::Micros;
@@ -19,6 +19,8 @@ fn recent(recording: &Recording, scope: Scope, at: Micros) -> Stats {
 pub(super) struct Service {
     pub tier: Tier,
     pub failure: Option<FailureMode>,
+    /// Whether it has been slowed down, even if its failure is a worse one.
+    pub is_slow: bool,
     /// How many of its workers have a request.
     pub busy: u64,
     /// How many of those are waiting for something that is broken or has run out of workers.
@@ -50,10 +52,13 @@ impl Service {
         let failure = failure_mode(recording, tier, at);
         let is_up = failure != Some(FailureMode::Down);
         let busy = world::latest(store, recording.component(tier.name), |stats| stats.busy.last);
+        let mut faults =
+            recording.nodes(tier.name).flat_map(|node| recording.active_faults(node, at));
 
         Self {
             tier,
             failure,
+            is_slow: faults.any(|fault| matches!(fault, FaultKind::Slow(_))),
             busy: if is_up { busy } else { 0 },
             stuck: if is_up && is_callee_in_trouble { world::blocked(store, tier) } else { 0 },
             call,

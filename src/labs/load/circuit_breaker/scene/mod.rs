@@ -106,7 +106,18 @@ fn server(scene: &mut Scene, service: &Service, layout: &Layout, node: u16, boun
     let action = format!("Select {}", capitalize(key));
     scene.add(format!("{key}/target"), Target { node, action, bounds: bounds.expanded(4.0) });
     if let Some(mode) = service.failure {
-        let pill = Pill::new(format!("✗ {}", mode.id()), bounds.below(FAILURE_DROP), Tone::Red);
+        let text = match mode {
+            FailureMode::Hung if service.is_slow => {
+                layout.canvas.pick("hung, slow", "✗ hung and slow").to_owned()
+            }
+            _ => format!("✗ {}", mode.id()),
+        };
+
+        // A long name moves left to stay on the canvas.
+        let center = bounds.below(FAILURE_DROP);
+        let overhang = Pill::new(&text, center, Tone::Red).bounds().expanded(1.0).right
+            - layout.canvas.bounds().right;
+        let pill = Pill::new(text, center.offset(-overhang.max(0.0), 0.0), Tone::Red);
         scene.add(format!("{key}/failure"), pill.filled());
     }
 }

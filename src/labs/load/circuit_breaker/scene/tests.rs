@@ -55,3 +55,21 @@ fn a_phone_has_room_for_two_breakers() {
     assert_eq!(scene.text_of("product/call/breaker").unwrap(), "Half-open");
     assert_eq!(scene.text_of("product/workers/state").unwrap(), "3% blocked");
 }
+
+#[test]
+fn a_hung_service_also_shows_that_it_is_slow() {
+    let link = "do=2s:slow:n2,2s:slow:n3";
+    assert_eq!(last_scene(link).text_of("delivery/failure").unwrap(), "✗ hung and slow");
+
+    for protection in ["breaker=off", "breaker=on;breaker-on=both"] {
+        assert_scene_fits_at_samples(&parse_run(&format!("{protection};length=3s;{link}")), draw);
+    }
+}
+
+#[test]
+fn an_outage_that_has_ended_is_not_hidden() {
+    assert!(last_scene("do=2s:crash:n3").description().starts_with("The store has caught up"));
+
+    let scene = last_scene("fault=down;do=1s:crash:n1,2s:restart:n1");
+    assert!(scene.description().contains("Earlier, web crashed."));
+}

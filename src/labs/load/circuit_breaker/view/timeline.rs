@@ -40,7 +40,11 @@ struct State {
 pub(super) fn view(player: Player<Store>) -> AnyView {
     let frame = Frame::new(290.0);
     let snapshot = current_snapshot(player);
-    let description = || "Breaker state, blocked workers, and pages over time.".to_owned();
+    let description = move || {
+        let at = snapshot.get().world.now();
+        let explanation = player.history.with(|history| hb_service_views::explain(history, at));
+        format!("Breaker state, blocked workers, and pages over time. {}", explanation.headline)
+    };
 
     view! {
         <SvgFigure frame class="circuit-breaker" label=description>
