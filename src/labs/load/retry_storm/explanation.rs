@@ -15,8 +15,11 @@ const HIGH_RATE: f64 = 25.0;
 impl Outcome<'_> {
     /// Words the status as the headline, and the finding as the callout.
     pub fn explain(&self) -> Explanation {
+        let mut sentences = vec![headline(self.status, &self.state)];
+        sentences.extend(throttling(&self.state));
+
         Explanation {
-            headline: headline(self.status, &self.state),
+            headline: sentences.join(" "),
             callout: self.finding.map(|finding| callout(finding).to_owned()),
             violations: if self.is_violation { &[RECOVERS] } else { &[] },
         }
@@ -59,6 +62,16 @@ fn headline(status: Status, state: &State<'_>) -> String {
             duration(outage)
         ),
     }
+}
+
+/// Accounts for the attempts that never reach the service, if there are any.
+fn throttling(state: &State<'_>) -> Option<String> {
+    let attempts = match state.throttled() {
+        0 => return None,
+        count if state.is_burst => count_of(count, "attempt"),
+        count => format!("{} attempts per second", figure(state, count)),
+    };
+    Some(format!("Throttling keeps {attempts} from being sent."))
 }
 
 /// Says how many of the competing updates have committed, and how many attempts that took.

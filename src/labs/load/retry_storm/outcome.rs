@@ -1,6 +1,6 @@
 //! How the service is doing at one moment, and why.
 
-use hb_service_sim::{Counter, Failure, FaultKind, Scope};
+use hb_service_sim::{Counter, FaultKind, Scope};
 use hb_service_views::scene::Instance;
 use hb_sim::{History, Micros};
 
@@ -85,14 +85,19 @@ impl<'a> Outcome<'a> {
         let state = State::read(history.last(), at)?;
         let status = status(&history.world_at(at), &state);
 
-        let mut finding = retry_pattern(&state).or_else(|| fault(&state));
+        // A storm that has kept itself going without a fault isn't blamed on a later one.
+        let has_failed_to_recover = history.is_violated(RECOVERS, at);
+        let is_lasting_storm =
+            has_failed_to_recover && !state.is_stopped() && trouble(&state) == Some(Finding::Storm);
+
+        let mut finding =
+            retry_pattern(&state).or_else(|| fault(&state).filter(|_| !is_lasting_storm));
         // A burst's counts cover the whole run, so they don't say how the service is doing now.
         if !state.is_burst {
             finding = finding.or_else(|| trouble(&state)).or_else(|| health(&state, status));
         }
 
-        let is_violation =
-            matches!(status, Status::Down { .. }) && history.is_violated(RECOVERS, at);
+        let is_violation = matches!(status, Status::Down { .. }) && has_failed_to_recover;
         Some(Self { state, status, finding, is_violation })
     }
 }
@@ -139,7 +144,7 @@ fn retry_pattern(state: &State<'_>) -> Option<Finding> {
 
     let mut counts = vec![state.requests.started];
     counts.extend(state.proxies.iter().map(|(_, received)| received.started));
-    counts.push(state.calls.started);
+    counts.push(state.calls.started.saturating_sub(state.throttled()));
     let has_jitter = state.config.get(params::BACKOFF) > Micros::ZERO
         && state.config.get(params::JITTER) != Jitter::None;
 
@@ -181,7 +186,7 @@ fn trouble(state: &State<'_>) -> Option<Finding> {
         Some(if is_due_to_retries { Finding::Storm } else { Finding::TooManyRequests })
     } else if state.is_behind() || state.errors() == 0 {
         (state.abandoned() > 0).then_some(Finding::Backlog)
-    } else if 2 * state.calls.failed_with(Failure::Throttled) > state.errors() {
+    } else if state.is_throttling() {
         Some(Finding::Throttled)
     } else if state.is_shedding() {
         (state.timeouts() == 0).then_some(Finding::Shedding)

@@ -123,6 +123,16 @@ impl<'a> State<'a> {
         self.calls.failed() - self.timeouts()
     }
 
+    /// Counts the attempts that their caller rejected without sending them.
+    pub fn throttled(&self) -> u64 {
+        self.calls.failed_with(Failure::Throttled)
+    }
+
+    /// Returns whether most of the errors are the callers' own rejections.
+    pub fn is_throttling(&self) -> bool {
+        2 * self.throttled() > self.errors()
+    }
+
     /// Returns whether most of the errors are deliberate, to reduce the load.
     pub fn is_shedding(&self) -> bool {
         let reasons = [Failure::QueueFull, Failure::Shed, Failure::Throttled];

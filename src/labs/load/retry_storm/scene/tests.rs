@@ -59,3 +59,22 @@ fn a_restarted_instance_is_no_longer_stalled() {
     let scene = last_scene("rate=50;length=5s;fault-duration=10s;do=2s:crash:n1,3s:restart:n1");
     assert_eq!(scene.text_of("service/name").unwrap(), "B stalled");
 }
+
+#[test]
+fn throttled_attempts_are_not_called_the_services_rejections() {
+    let scene = last_scene("throttle=on;queue-limit=1000;length=7s;do=5400ms:crash:n2");
+    assert!(scene.text_of("failures/rate").unwrap().ends_with("unsent/s"));
+    assert!(scene.description().contains("Throttling keeps"));
+}
+
+#[test]
+fn throttled_layers_do_not_multiply_the_load() {
+    let scene = last_scene("scenario=herd;layers=3;throttle=on");
+    assert!(!scene.description().contains("multiplies"));
+}
+
+#[test]
+fn a_storm_is_not_blamed_on_a_later_fault() {
+    let scene = last_scene("rate=200;capacity=300;length=7s;do=6s:slow:n1");
+    assert!(scene.text_of("callout").unwrap().starts_with("Retries fill the queue."));
+}

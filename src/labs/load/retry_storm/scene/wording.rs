@@ -25,6 +25,9 @@ pub(super) fn failures(state: &State<'_>) -> Option<String> {
         let who = if state.proxies.is_empty() { "Clients" } else { "Calls" };
         return Some(format!("✗ {who} time out"));
     }
+    if state.proxies.is_empty() && state.is_throttling() {
+        return Some(format!("✗ {}", flow(state, state.throttled(), "unsent")));
+    }
     // Layers in between absorb most of the service's errors by retrying.
     let errors = if state.proxies.is_empty() { state.errors() } else { state.requests.failed() };
     let noun = if state.is_shedding() { "rejected" } else { "errors" };
