@@ -13,7 +13,10 @@ impl Outcome<'_> {
     pub fn explain(&self) -> Explanation {
         let state = &self.state;
         let Some(error_rate) = state.requests.error_rate() else {
-            return Explanation::new(format!("No requests have been measured {}.", state.period));
+            return Explanation::new(match state.period.change {
+                Some(_) => format!("It’s too soon to measure the load {}.", state.period),
+                None => "No requests have been measured so far.".to_owned(),
+            });
         };
 
         let failures = match state.requests.failed() {

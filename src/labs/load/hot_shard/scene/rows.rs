@@ -232,7 +232,9 @@ impl Painter<'_> {
         let label = if shard.is_overloaded() {
             let mark = if is_group { "≤" } else { "✗" };
             Label::new(format!("{mark} {percent}"), above_bar, Tone::Red)
-        } else if is_group && !is_all_well {
+        } else if is_group && is_all_well {
+            Label::new(format!("≤ {percent}"), anchor, Tone::Green)
+        } else if is_group {
             Label::note(format!("≤ {percent}"), anchor)
         } else if is_all_well && shard.instance.condition().is_none() {
             Label::new(format!("✓ {percent}"), anchor, Tone::Green)

@@ -80,3 +80,15 @@ fn a_crashed_subkey_fails_every_read_from_then_on() {
         assert!(scene.description().contains("needs all 16 subkeys"));
     }
 }
+
+#[test]
+fn a_late_change_leaves_too_little_time_to_measure() {
+    let scene = draw(&simulate("rate=2000;do=490ms:slow:n1"), Micros::END, Canvas::Wide);
+    assert!(scene.description().starts_with("It’s too soon to measure the load since Shard A"));
+}
+
+#[test]
+fn a_groups_load_is_marked_as_its_maximum() {
+    let scene = draw(&simulate("rate=2000"), Micros::END, Canvas::Wide);
+    assert!(scene.text_of("rest/load").unwrap().starts_with('≤'));
+}
