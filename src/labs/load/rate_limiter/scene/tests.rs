@@ -65,3 +65,10 @@ fn gateways_count_separately_unless_they_share_a_store() {
     assert_eq!(shared.text_of("store/count").unwrap(), "Shared: 5 of 5 used");
     assert_eq!(shared.text_of("rejected").unwrap(), "5 rejected");
 }
+
+#[test]
+fn the_ends_of_a_short_axis_are_not_rounded_to_tenths() {
+    let scene = after_burst("algorithm=token-bucket");
+    assert_eq!(scene.text_of("timeline/start").unwrap(), "0.75 s");
+    assert_eq!(scene.text_of("timeline/end").unwrap(), "1.25 s");
+}

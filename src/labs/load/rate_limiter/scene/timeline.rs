@@ -189,8 +189,8 @@ fn axis(scene: &mut Scene, plot: &Plot, state: &State<'_>) {
     for (key, column, x, align) in
         [("start", start, left, Align::Start), ("end", end, right, Align::End)]
     {
-        let text =
-            format!("{} s", (10.0 * column as f64 / plot.columns_per_window as f64).round() / 10.0);
+        let seconds = column as f64 / plot.columns_per_window as f64;
+        let text = format!("{} s", (100.0 * seconds).round() / 100.0);
         let label = Label::note(text, Point::new(x, y)).align(align);
         if scene.has_room_for(label.bounds().expanded(6.0)) {
             scene.add(format!("timeline/{key}"), label);
