@@ -5,7 +5,7 @@ use hb_sim::{Explanation, capitalize};
 
 use super::invariants::{ATOMICITY, NON_BLOCKING};
 use super::moment::Blocker;
-use super::outcome::{Cause, Outcome, Phase, Standing};
+use super::outcome::{Cause, GuessSource, Outcome, Phase, Standing};
 use super::{Decision, Params};
 
 impl Outcome {
@@ -74,7 +74,13 @@ const fn past_tense(decision: Decision) -> &'static str {
 fn callout(cause: &Cause, params: &Params) -> String {
     let name = |node: &NodeId| capitalize(&params.name(*node));
     match cause {
-        Cause::WrongGuess(databases, guess) => {
+        Cause::WrongGuess(_, guess, GuessSource::Operator) => {
+            format!("An operator guessed “{}.” The guess was wrong.", guess.label())
+        }
+        Cause::WrongGuess(_, guess, GuessSource::Both) => {
+            format!("An operator and a timeout each chose “{}.” Both were wrong.", guess.label())
+        }
+        Cause::WrongGuess(databases, guess, GuessSource::Timeout) => {
             let who = match &databases[..] {
                 [only] => name(only),
                 _ => format!("{} databases", databases.len()),

@@ -66,6 +66,8 @@ pub struct Past {
     pub asked_in_vain: Vec<NodeId>,
     /// The outcome that a timeout or an operator chose for it.
     pub guess: Option<Decision>,
+    /// Whether an operator made that choice.
+    pub is_guess_manual: bool,
     /// Whether it decided the outcome in the coordinator's place (3PC).
     pub took_over: bool,
     pub voted_no: bool,
@@ -211,7 +213,10 @@ impl Pasts {
             other => return past.record_note(other),
         };
         match (reason, &event.kind) {
-            (Reason::Heuristic | Reason::Manual, _) => past.guess = outcome,
+            (Reason::Heuristic | Reason::Manual, _) => {
+                past.guess = outcome;
+                past.is_guess_manual = matches!(reason, Reason::Manual);
+            }
             (Reason::NonePreCommitted(_) | Reason::SomePreCommitted(_), _) => past.took_over = true,
             (Reason::Requested, EventKind::Received(envelope)) if envelope.from != COORDINATOR => {
                 past.informant = outcome.map(|outcome| (envelope.from, outcome));

@@ -52,7 +52,7 @@ pub enum Standing {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cause {
     /// These databases guessed, and contradict the coordinator.
-    WrongGuess(Vec<NodeId>, Decision),
+    WrongGuess(Vec<NodeId>, Decision, GuessSource),
     /// Two nodes each decided after presuming a crash, and disagree (3PC).
     BothSidesDecided,
     TakingOver,
@@ -75,6 +75,14 @@ pub enum Cause {
     AllReadOnly,
     /// The coordinator's step in a commit that is on course.
     Phase(Phase),
+}
+
+/// What made databases decide without knowing the outcome.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum GuessSource {
+    Timeout,
+    Operator,
+    Both,
 }
 
 /// A step toward a commit.
@@ -171,7 +179,15 @@ fn why_split(history: &CommitHistory, at: Micros, moment: &Moment) -> Option<Cau
             moment.coordinator.state.outcome().is_some_and(|decision| decision != guess);
         let guessers = ids(moment, |database| database.past.guess == Some(guess));
         if is_contradicted && !guessers.is_empty() {
-            return Some(Cause::WrongGuess(guessers, guess));
+            let manual = ids(moment, |database| {
+                guessers.contains(&database.id) && database.past.is_guess_manual
+            });
+            let source = match manual.len() {
+                0 => GuessSource::Timeout,
+                count if count == guessers.len() => GuessSource::Operator,
+                _ => GuessSource::Both,
+            };
+            return Some(Cause::WrongGuess(guessers, guess, source));
         }
     }
 
@@ -193,9 +209,10 @@ fn why_split(history: &CommitHistory, at: Micros, moment: &Moment) -> Option<Cau
 /// Returns why rows are still locked, unless the protocol is just taking its course.
 fn why_waiting(moment: &Moment) -> Option<Cause> {
     let expects_message = |database: &Database| {
-        database.past.exchange.is_some_and(|exchange| {
-            !exchange.is_vote() && matches!(exchange.fate, Fate::InFlight(_))
-        })
+        moment.world.network().can_reach(COORDINATOR, database.id)
+            && database.past.exchange.is_some_and(|exchange| {
+                !exchange.is_vote() && matches!(exchange.fate, Fate::InFlight(_))
+            })
     };
     let waiting = || {
         moment

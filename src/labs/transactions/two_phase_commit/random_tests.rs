@@ -78,7 +78,7 @@ fn check_causes(sample: &CommitSample<'_>) {
     };
 
     let is_true = match cause {
-        Cause::WrongGuess(ref nodes, guess) => {
+        Cause::WrongGuess(ref nodes, guess, _) => {
             nodes.iter().all(|node| guessers(sample).contains(node))
                 && decision_of(COORDINATOR) != Some(guess)
         }

@@ -359,3 +359,17 @@ fn a_later_restart_is_not_blamed_for_an_abort() {
     let explanation = explanation_of("scenario=recovery;no-voter=inventory;at=end");
     assert!(explanation.callout.unwrap().starts_with("Inventory voted no"));
 }
+
+#[test]
+fn a_manual_rollback_is_not_hidden_by_a_timeout() {
+    let link =
+        "scenario=commit;in-doubt-policy=abort;do=31ms:partition:n1,50ms:roll-back:n2;at=end";
+    assert!(explanation_of(link).callout.unwrap().starts_with("An operator and a timeout"));
+}
+
+#[test]
+fn a_retry_into_a_partition_is_not_progress() {
+    let link = "scenario=commit;protocol=basic;in-doubt-policy=ask-all;timeout=40ms;\
+                disk-latency=500us;do=25ms:partition:n1.n2;at=105ms";
+    assert!(explanation_of(link).callout.unwrap().ends_with("The rows stay locked."));
+}

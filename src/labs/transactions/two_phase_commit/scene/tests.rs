@@ -58,7 +58,7 @@ fn only_the_database_that_guessed_is_wrong() {
     let link = "scenario=manual-rollback;at=end";
     assert_eq!(text(link, "inventory/status"), "✓ committed");
     assert_eq!(text(link, "payment/status"), "✗ rolled back");
-    assert!(text(link, "callout").starts_with("Payment stopped waiting"));
+    assert!(text(link, "callout").starts_with("An operator guessed"));
 }
 
 #[test]
