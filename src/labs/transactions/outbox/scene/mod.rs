@@ -169,7 +169,10 @@ impl Painter<'_> {
         };
         self.scene.add(&key, link);
 
-        let tone = if traffic == Traffic::Missing { Tone::Red } else { tone };
+        // A cut in the other direction alone doesn't stop the step, so say what it does stop.
+        let is_return_cut = network.can_reach(from, to) && !network.can_reach(to, from);
+        let text = if is_return_cut { wording::blocked_return(to) } else { text };
+        let tone = if is_return_cut || traffic == Traffic::Missing { Tone::Red } else { tone };
         let middle = route.point_at(0.5);
         let label = match (from, to) {
             (_, BROKER) => Label::new(text, middle.offset(0.0, -LANE - 11.0), tone),

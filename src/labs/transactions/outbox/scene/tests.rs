@@ -59,3 +59,9 @@ fn an_inbox_removes_the_second_package_but_not_the_second_message() {
 fn a_redelivery_is_not_blamed_on_the_relay() {
     assert!(final_text("scenario=consumer", "callout").unwrap().contains("no ack"));
 }
+
+#[test]
+fn a_blocked_ack_is_not_drawn_as_a_blocked_delivery() {
+    let link = "scenario=inbox;orders=1;do=1ms:cut:n4-n3";
+    assert_eq!(final_text(link, "link/3/4/label").unwrap(), "no acks");
+}

@@ -6,7 +6,7 @@ use hb_sim::protocol::{NodeId, Status};
 use super::story::Story;
 use crate::outbox::program::PublishStrategy;
 use crate::outbox::report::OrderStatus;
-use crate::outbox::state::{BROKER, DATABASE, ORDERS};
+use crate::outbox::state::{BROKER, DATABASE, ORDERS, RELAY};
 
 /// Returns a node's name.
 pub fn name(story: &Story, node: NodeId) -> String {
@@ -27,6 +27,11 @@ pub fn status(story: &Story, node: NodeId) -> Option<(&'static str, Tone)> {
         Status::Up if story.world.fault(node).is_some() => Some(("cut off", Tone::Red)),
         Status::Up => story.crashed.contains(&node).then_some(("restarted", Tone::Gray)),
     }
+}
+
+/// Names what the receiver of a step can't send back.
+pub fn blocked_return(receiver: NodeId) -> &'static str {
+    if receiver == RELAY { "no polls" } else { "no acks" }
 }
 
 /// Returns the labels of the write to the database and of the write to the broker.
