@@ -44,6 +44,9 @@ impl Outcome {
         match (self.order.is_committed, self.order.messages > 0) {
             (false, false) => "is being placed",
             (true, false) => "is committed but not yet published",
+            (false, true) if self.cause == Some(Cause::Rejected) => {
+                "is published, but the database rejected it"
+            }
             (false, true) => "is published but not yet committed",
             (true, true) if self.order.shipments > 0 => "has shipped, but isn’t marked as sent yet",
             (true, true) => "is committed and published, but not yet shipped",

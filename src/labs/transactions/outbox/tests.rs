@@ -113,3 +113,9 @@ fn each_invariant_can_be_violated() {
     assert_eq!(violations("scenario=broker-first"), [invariants::NO_PHANTOMS]);
     assert_eq!(violations("scenario=outbox"), [invariants::NO_DUPLICATES]);
 }
+
+#[test]
+fn a_rejection_is_reported_before_the_service_hears_of_it() {
+    let explanation = explanation_of("scenario=rejected-commit;at=14ms");
+    assert_eq!(explanation.headline, "Order 4711 is published, but the database rejected it.");
+}
