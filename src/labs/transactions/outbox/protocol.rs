@@ -13,13 +13,16 @@ use super::state::{
 };
 use super::{Metric, invariants, report};
 use hb_sim::model_check::{Limits, StateBound};
-use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
-use hb_sim::{Config, Explanation, History, Lab, Micros, Property, Random};
+use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol, Status};
+use hb_sim::{Config, Explanation, History, Lab, Micros, Property, Random, World as _};
 
 /// The one-way latency to or from the database.
 const DATABASE_LATENCY: Micros = Micros(1_500);
 /// The one-way latency to or from the broker.
 const BROKER_LATENCY: Micros = Micros::from_millis(5);
+
+/// The longest that a run waits for a redelivery after the last action.
+const MAX_REDELIVERY_WAIT: Micros = Micros::from_secs(30);
 
 /// The model checker's bound on stored messages and on in-flight messages.
 const MAX_MESSAGES: usize = 4;
@@ -205,6 +208,25 @@ impl Protocol for Outbox {
 
     fn is_background_timer(&self, timer: Timer) -> bool {
         timer.is_background()
+    }
+
+    fn settle_time(&self) -> Micros {
+        MAX_REDELIVERY_WAIT
+    }
+
+    /// Background timers keep the run going only while the broker has a message it can deliver.
+    fn ends_early(cluster: &Cluster<Self>) -> bool {
+        let has_backlog = cluster.states().any(|node| match node {
+            Node::Broker { topic, acknowledged, .. } => topic.len() > usize::from(*acknowledged),
+            _ => false,
+        });
+        let is_connected =
+            [(BROKER, SHIPPING), (SHIPPING, BROKER)].into_iter().all(|(from, to)| {
+                cluster.status(from) == Status::Up && cluster.network().can_reach(from, to)
+            });
+
+        let queue = cluster.queue();
+        queue.last_foreground() <= queue.now() && !(has_backlog && is_connected)
     }
 
     fn search_bounds(start: &Cluster<Self>, _: &Limits) -> Vec<StateBound<Self>> {

@@ -119,3 +119,14 @@ fn a_rejection_is_reported_before_the_service_hears_of_it() {
     let explanation = explanation_of("scenario=rejected-commit;at=14ms");
     assert_eq!(explanation.headline, "Order 4711 is published, but the database rejected it.");
 }
+
+#[test]
+fn the_run_waits_for_redelivery_after_a_late_restart() {
+    let outage = "crash-line=none;do=1ms:crash:n4";
+    assert!(simulate(outage).end() < Micros::from_secs(2));
+
+    let history = simulate(&format!("{outage},2s:restart:n4"));
+    let statuses = report::order_statuses(history.last());
+    assert!(statuses.iter().all(|status| status.shipments == 1), "{}", history.transcript());
+    assert!(history.end() < Micros::from_secs(4));
+}
