@@ -18,8 +18,8 @@ impl Outcome {
                     .with_callout("One node has the new version, v2.")
             }
             Self::Spreading { nodes, round, phase } => explain_round(nodes, round, phase),
-            Self::Complete { rounds, success, traffic } => {
-                explain_success(rounds, success, traffic)
+            Self::Complete { rounds, elapsed, success, traffic } => {
+                explain_success(rounds, elapsed, success, traffic)
             }
             Self::DiedOut { missed, traffic } => {
                 let cost = format_cost(traffic);
@@ -60,9 +60,20 @@ fn explain_round(nodes: u32, round: Round, phase: Phase) -> Explanation {
     Explanation::new(headline).with_callout(callout)
 }
 
-fn explain_success(rounds: u32, success: Success, traffic: Option<Traffic>) -> Explanation {
+fn explain_success(
+    rounds: u32,
+    elapsed: u32,
+    success: Success,
+    traffic: Option<Traffic>,
+) -> Explanation {
+    let has_continued = elapsed > rounds;
     let rounds = format_rounds(rounds);
     let headline = match traffic {
+        Some(traffic) if has_continued => format!(
+            "All nodes have it after {rounds}; {} cost {}.",
+            format_rounds(elapsed),
+            format_cost(traffic)
+        ),
         Some(traffic) => format!("All nodes have it after {rounds}, at {}.", format_cost(traffic)),
         None => format!("All nodes have it after {rounds}, but gossip continues."),
     };

@@ -12,8 +12,9 @@ pub(super) enum Outcome {
     Ready { nodes: u32 },
     /// Some nodes lack it after this round, and can still get it.
     Spreading { nodes: u32, round: Round, phase: Phase },
-    /// Every node had it after this many rounds. The traffic is known once gossip is over.
-    Complete { rounds: u32, success: Success, traffic: Option<Traffic> },
+    /// Every node had it after this many rounds. The traffic is known once gossip is over,
+    /// and covers all of the `elapsed` rounds.
+    Complete { rounds: u32, elapsed: u32, success: Success, traffic: Option<Traffic> },
     /// Every sender has stopped, and nothing will reach the missed nodes.
     DiedOut { missed: u32, traffic: Traffic },
 }
@@ -63,7 +64,7 @@ impl Outcome {
                 Success::Lucky
             };
             let traffic = world.is_over().then(|| world.traffic());
-            Self::Complete { rounds: last.number, success, traffic }
+            Self::Complete { rounds: last.number, elapsed: round.number, success, traffic }
         } else if world.is_over() {
             Self::DiedOut { missed: round.susceptible, traffic: world.traffic() }
         } else if round.number == 0 {

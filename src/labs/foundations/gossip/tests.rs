@@ -1,7 +1,8 @@
 //! Tests of the runs in the failure detection chapter and of properties that hold for every run.
 
-use super::{Epidemic, LAB, NodeState, Params};
-use hb_sim::{Random, Run, link};
+use super::outcome::Outcome;
+use super::{Epidemic, Gossip, LAB, NodeState, Params};
+use hb_sim::{History, Random, Run, link};
 
 fn simulate(run: &str) -> Epidemic {
     let run = link::decode_strict(&LAB, run).unwrap();
@@ -71,4 +72,16 @@ fn node_histories_are_causal_and_match_round_counts() {
             assert_eq!(count(NodeState::Infective), round.infective);
         }
     }
+}
+
+#[test]
+fn cost_names_the_rounds_that_it_covers() {
+    let settings = "seed=277;mode=push-pull;redundant-limit=2;fanout=1;nodes=20";
+    let run = link::decode_strict(&LAB, settings).unwrap();
+    let history = History::<Gossip>::simulate(&run);
+
+    assert_eq!(
+        Outcome::at(&history, history.end()).explain().headline,
+        "All nodes have it after 5 rounds; 7 rounds cost 6.0 messages per node."
+    );
 }
