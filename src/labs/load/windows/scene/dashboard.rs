@@ -52,9 +52,11 @@ impl Painter<'_> {
     }
 
     fn sum_cell(&self, row: &Row, bounds: Rect) -> Cell {
-        // A retracted sum stays in view. A window that dropped all its scores has summed to 0.
+        // A retracted sum stays in view.
         let last = row.panes.last();
-        let sum = row.shown.or(last.map(|pane| pane.value)).unwrap_or_default();
+        let Some(sum) = row.shown.or(last.map(|pane| pane.value)) else {
+            return cell(["✗ No sum", "✗ None", "✗"], bounds, Tone::Red).filled();
+        };
         let marked = |mark: &str, tone| {
             cell(
                 [&format!("{mark}Sum {sum}"), &format!("{mark}{sum}"), &sum.to_string()],

@@ -53,6 +53,12 @@ fn a_sum_is_wrong_only_once_the_late_score_has_arrived() {
 }
 
 #[test]
+fn a_window_that_dropped_every_score_has_no_sum() {
+    let link = "watermark-delay=20s;input=10:6:320:325;at=end";
+    assert_eq!(text(link, "value/1").unwrap(), "✗ No sum");
+}
+
+#[test]
 fn a_window_is_kept_for_the_allowed_lateness() {
     assert!(text("scenario=corrected;at=230s", "window/0/120/lock").is_none());
     assert!(text("scenario=corrected;at=250s", "window/0/120/lock").is_some());
