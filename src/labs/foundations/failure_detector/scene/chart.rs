@@ -253,10 +253,12 @@ impl<'a> Chart<'a> {
         self.inside(text, Point::new(peak.x, top - RISE), tone)
     }
 
-    /// Returns the y coordinate of the tallest tooth between a label's sides, or `floor` if higher.
+    /// Returns the y of the highest tooth or timeout under a label, or `floor` if higher.
     fn top_under(&self, label: Rect, floor: f64) -> f64 {
         let peaks = self.moment.gaps.iter().map(|gap| self.peak(gap));
-        let covered = peaks.filter(|peak| (label.left..=label.right).contains(&peak.x));
+        let corners = self.moment.gaps.iter().map(|gap| self.point(gap.from, gap.timeout()));
+        let covered =
+            peaks.chain(corners).filter(|peak| (label.left..=label.right).contains(&peak.x));
         covered.map(|peak| peak.y).fold(floor, f64::min)
     }
 
