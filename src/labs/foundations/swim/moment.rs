@@ -23,12 +23,15 @@ impl Moment {
     /// Reads the run as of `at`.
     pub fn new(history: &History<Cluster<Swim>>, at: Micros) -> Self {
         let now = at.min(history.end());
-        let story = Story::read(history, now);
+        let world = history.world_at(now);
+        let mut story = Story::read(history, now);
+        story.follow_false_death(&Vec::from_iter(observer::falsely_dead(&world)));
+
         let prober = story.prober();
         let pinged = story.probe().map(|probe| probe.target);
         // Before its first ping, the default prober faces the next member on the ring.
         let target = story.subject.or(pinged).unwrap_or(prober + 1);
-        Self { now, world: history.world_at(now), story, prober, target }
+        Self { now, world, story, prober, target }
     }
 
     /// Iterates over the members that are still in the group, other than the subject.

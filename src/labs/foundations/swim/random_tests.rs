@@ -5,8 +5,10 @@ use hb_test_support::Sample;
 
 use super::invariants::ACCURACY;
 use super::membership::Health;
+use super::moment::Moment;
 use super::outcome::{Activity, Mistake, Outcome, Stage};
-use super::protocol::Step;
+use super::params::{LOSS, PROBE_ORDER, ProbeOrder};
+use super::protocol::{PERIOD, Step};
 use super::{Swim, observer, scene};
 
 type SwimSample<'a> = Sample<'a, Cluster<Swim>>;
@@ -25,6 +27,7 @@ fn check(sample: &SwimSample<'_>) {
     check_picture(sample);
     check_causes(sample);
     check_safety(sample);
+    check_progress(sample);
 }
 
 fn check_picture(sample: &SwimSample<'_>) {
@@ -41,11 +44,15 @@ fn check_causes(sample: &SwimSample<'_>) {
         }
         Outcome::Split { mistake, .. } | Outcome::FalseDeaths { mistake, .. } => {
             let Mistake { member, had_helpers, was_suspected } = mistake.unwrap();
+            assert_eq!(Moment::new(sample.history, sample.at).target, member);
             assert_eq!(
                 was_suspected,
                 has_step(sample, |step| *step == Step::SuspicionExpired(member))
             );
+            // A period that is ended early fails its probe before the ack times out.
+            let may_be_cut_short = !had_helpers && sample.has_action("fire");
             assert!(has_step(sample, |step| match step {
+                Step::ProbeFailed(entry) => may_be_cut_short && entry.member == member,
                 Step::AskedForHelp(target, helpers) =>
                     *target == member && helpers.is_empty() != had_helpers,
                 _ => false,
@@ -85,9 +92,27 @@ fn check_activity(sample: &SwimSample<'_>, Activity { target, stage, .. }: Activ
 /// Crashes alone never get a live member declared dead.
 fn check_safety(sample: &SwimSample<'_>) {
     let has_only_crashes = sample.run.actions.iter().all(|action| action.kind == "crash");
-    let is_reliable = sample.run.config.get(super::params::LOSS) == 0;
+    let is_reliable = sample.run.config.get(LOSS) == 0;
 
     assert!(!(has_only_crashes && is_reliable && sample.history.is_violated(ACCURACY, sample.at)));
+}
+
+/// Round robin reaches every member within two passes, so by then everyone has noticed a crash.
+fn check_progress(sample: &SwimSample<'_>) {
+    let world = sample.world;
+    let Some(last_fault) = sample.run.actions.iter().map(|action| action.at).max() else { return };
+    let two_passes = 2.0 * world.members().len() as f64 * observer::seconds(PERIOD);
+    let has_settled = observer::seconds(sample.at) >= observer::seconds(last_fault) + two_passes;
+    if !has_settled || sample.run.config.get(PROBE_ORDER) != ProbeOrder::RoundRobin {
+        return;
+    }
+
+    let with_status = |status| world.members().iter().filter(move |member| member.status == status);
+    for crashed in with_status(Status::Crashed).map(|member| member.state.own_entry().member) {
+        for prober in with_status(Status::Up).filter(|member| !member.state.has_left()) {
+            assert_ne!(prober.state.list.get(crashed).health, Health::Alive);
+        }
+    }
 }
 
 fn has_step(sample: &SwimSample<'_>, is_match: impl Fn(&Step) -> bool) -> bool {

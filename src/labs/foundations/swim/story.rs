@@ -36,6 +36,7 @@ pub(super) struct Change {
 #[derive(Default)]
 pub(super) struct Story {
     /// The member that the latest fault hit, or else the latest one whose probe went wrong.
+    /// A live member that was declared dead takes priority over both.
     pub subject: Option<NodeId>,
     /// The time of the fault that chose the subject. Only another fault can then replace it.
     fault_time: Option<Micros>,
@@ -69,6 +70,18 @@ impl Story {
             }
         }
         story
+    }
+
+    /// Turns to a live member that was declared dead, unless the subject already is one.
+    pub fn follow_false_death(&mut self, victims: &[NodeId]) {
+        let Some(&victim) = victims.first() else { return };
+        if self.subject.is_some_and(|subject| victims.contains(&subject)) {
+            return;
+        }
+
+        self.subject = Some(victim);
+        self.cut_off = None;
+        self.doubt = self.failed.iter().rfind(|probe| probe.target == victim).copied();
     }
 
     /// Returns the member whose probe to draw. It's never the subject.
