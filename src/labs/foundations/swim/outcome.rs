@@ -105,6 +105,10 @@ impl Mistake {
             notes.flat_map(|(node, steps)| steps.iter().map(move |step| (node, step)))
         {
             let verdict = match step {
+                Step::Pinged(_) => {
+                    had_helpers_by_prober.remove(&node);
+                    None
+                }
                 Step::AskedForHelp(_, helpers) => {
                     had_helpers_by_prober.insert(node, !helpers.is_empty());
                     None
