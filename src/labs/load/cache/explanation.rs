@@ -10,8 +10,9 @@ use super::world::count;
 impl Outcome {
     pub fn explain(&self) -> Explanation {
         match self {
-            Self::Sequence([chosen, baseline]) => Explanation::new(format!(
-                "{} hits on {} of {}; {} hits on {}.",
+            Self::Sequence { replays: [chosen, baseline], flushes } => Explanation::new(format!(
+                "{}{} hits on {} of {}; {} hits on {}.",
+                describe_flushes(*flushes),
                 chosen.policy.label(),
                 chosen.hits(),
                 count(chosen.requests.len() as u64, "request", "requests"),
@@ -22,6 +23,14 @@ impl Outcome {
                 .with_callout(traffic.finding.describe())
                 .violating(if traffic.is_violation { invariants::IDS } else { &[] }),
         }
+    }
+}
+
+/// Returns the opening of a sequence's headline, which is empty without a flush.
+fn describe_flushes(flushes: usize) -> String {
+    match flushes {
+        0 => String::new(),
+        _ => format!("With {}, ", count(flushes as u64, "flush", "flushes")),
     }
 }
 

@@ -13,7 +13,10 @@ use super::world::{CACHE, CACHE_ID, Caching, DATABASE, DATABASE_ID, anomaly_by, 
 #[derive(Debug)]
 pub(super) enum Outcome {
     /// A short sequence, under the chosen policy and under the baseline.
-    Sequence([Replay; 2]),
+    Sequence {
+        replays: [Replay; 2],
+        flushes: usize,
+    },
     Traffic(Traffic),
 }
 
@@ -84,7 +87,12 @@ impl Outcome {
         let world = history.last();
         let recording = world.recording();
         if let Some(replays) = world.params.replays(recording, at) {
-            return Self::Sequence(replays);
+            let flushes = recording
+                .events_until(at)
+                .iter()
+                .filter(|event| event.change == Change::Fault(FaultKind::Flush))
+                .count();
+            return Self::Sequence { replays, flushes };
         }
 
         let is_finished = recording.completed(at) == recording.report.intervals.len();

@@ -15,7 +15,7 @@ hb_test_support::random_run_tests!(scene, check);
 
 fn check(sample: &Sample<'_, World>) {
     match Outcome::at(sample.history, sample.at) {
-        Outcome::Sequence([chosen, _]) => {
+        Outcome::Sequence { replays: [chosen, _], .. } => {
             // The replay can be one request ahead of the simulator's counts.
             let hits = sample.world.recording().until(CACHE, sample.at).count(Counter::Hits);
             assert!(

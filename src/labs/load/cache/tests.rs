@@ -103,3 +103,9 @@ fn writes_are_counted_apart_from_reads() {
     assert_eq!(writes("length=12s;ttl=1s"), 0);
     assert!(writes("length=12s;writes=10%") > 0);
 }
+
+#[test]
+fn a_sequence_names_the_flushes_so_far() {
+    let headline = explanation_of("scenario=loop;do=2s:flush,9s:flush;at=5s").headline;
+    assert!(headline.starts_with("With 1 flush, LRU hits"), "{headline}");
+}
