@@ -17,7 +17,12 @@ impl Outcome {
     }
 
     fn headline(&self) -> String {
-        let result = capitalize(&describe_loss(self.lost));
+        let loss = capitalize(&describe_loss(self.lost));
+        let result = match self.shutdowns {
+            0 | 1 => loss,
+            shutdowns => format!("{loss} in {shutdowns} shutdowns"),
+        };
+
         let causes = self.failures.iter().map(|&(failure, count)| {
             let verb = match failure {
                 Failure::Unavailable => "refused",

@@ -1,6 +1,6 @@
 //! What the shutdowns have cost so far, and why.
 
-use hb_service_sim::{Change, Failure};
+use hb_service_sim::{Change, Failure, FaultKind};
 use hb_service_views::Period;
 use hb_sim::{History, Micros};
 
@@ -15,6 +15,8 @@ pub(super) struct Outcome {
     /// The index of the instance that is leaving.
     pub instance: usize,
     pub stage: Stage,
+    /// How many instances have gone down so far.
+    pub shutdowns: usize,
     /// The failed attempts by their recorded reason, starting with the most common.
     pub failures: Vec<(Failure, u64)>,
     pub lost: u64,
@@ -77,9 +79,18 @@ impl Outcome {
             Some(_) => Stage::Stopped,
         };
 
+        let shutdowns = recording
+            .events_until(at)
+            .iter()
+            .filter(|event| {
+                matches!(event.change, Change::Fault(FaultKind::Crash | FaultKind::Pause))
+            })
+            .count();
+
         Self {
             instance,
             stage,
+            shutdowns,
             failures: period.failures(ATTEMPTS),
             lost: state.lost,
             retried: state.retried,
