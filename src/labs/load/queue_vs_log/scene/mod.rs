@@ -21,7 +21,7 @@ use self::layout::Layout;
 use super::outcome::Outcome;
 use super::system::{Activity, System};
 use super::world::DURATION;
-use super::{QueueVsLog, names};
+use super::{Model, QueueVsLog, names};
 
 /// The color of the workers.
 const MACHINE: Tone = Tone::Gold;
@@ -78,7 +78,9 @@ pub fn stats(history: &History<QueueVsLog>, at: Micros) -> Vec<Stat> {
     }
 
     for system in &systems {
+        let lost = system.progress.lost;
         let value = match system.progress.finished_at() {
+            Some(_) if system.model() == Model::Topic && lost > 0 => format!("{lost} lost"),
             Some(finished) => format!("all by {}", duration(finished)),
             None => format!("{} of {}", system.progress.processed(), system.params.messages),
         };

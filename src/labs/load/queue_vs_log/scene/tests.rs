@@ -102,3 +102,15 @@ fn a_queue_ships_an_order_before_charging_for_it() {
     assert_eq!(scene.text_of("Queue/results/0/name").unwrap(), "2. Ship");
     assert_eq!(scene.text_of("Queue/verdict").unwrap(), "✗ Out of order");
 }
+
+#[test]
+fn a_log_names_the_order_that_it_keeps() {
+    let scene = scene_at("models=log;messages=6;orders=2;work=2s;crash=4s;downtime=14s", 120);
+    assert_eq!(scene.text_of("Log/verdict").unwrap(), "✓ In key order");
+}
+
+#[test]
+fn a_topic_names_the_copies_that_it_never_processed() {
+    let history = simulate("models=all;messages=6;work=2s;crash=4s;downtime=14s");
+    assert_eq!(stats(&history, DURATION)[2].value, "3 lost");
+}

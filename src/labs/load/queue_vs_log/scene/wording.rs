@@ -76,7 +76,9 @@ pub(super) fn verdict(system: &System<'_>) -> (String, Tone) {
         (2.., _) => (format!("✗ {duplicates} duplicates"), Tone::Red),
         // A queue that kept the sequence was only lucky.
         (0, _) if system.model() == Model::Log && system.progress.processed() > 1 => {
-            ("✓ In order".to_owned(), Tone::Green)
+            let is_total_order = system.progress.processed_at.iter().flatten().is_sorted();
+            let text = if is_total_order { "✓ In order" } else { "✓ In key order" };
+            (text.to_owned(), Tone::Green)
         }
         (0, 1..) => (format!("{remaining} to go"), Tone::Gray),
         (0, 0) => ("✓ Done".to_owned(), Tone::Green),
