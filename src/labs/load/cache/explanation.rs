@@ -42,16 +42,28 @@ impl Traffic {
             failed => count(failed, "request fails", "requests fail"),
         };
         if let Some(anomalies) = self.anomalies.describe() {
-            return format!("{anomalies}. {failures}.");
+            let flushes = match self.flushes {
+                0 => String::new(),
+                flushes => {
+                    format!(" The cache has had {}.", count(flushes as u64, "flush", "flushes"))
+                }
+            };
+            return format!("{anomalies}. {failures}.{flushes}");
         }
 
         let period = if self.is_finished { "overall" } else { "so far" };
         let reads = self.hits + self.waits;
+        let hit_ratio = || format::error_rate(self.hits as f64 / reads as f64);
         let cause = match self.miss_cause {
             Some(MissCause::Expiration) => "When the TTL expires".to_owned(),
             Some(MissCause::Flush { at }) => format!("With a flush at {}", format::duration(at)),
+            None if reads > 0 && self.flushes > 0 => format!(
+                "With {} and a hit ratio of {}",
+                count(self.flushes as u64, "flush", "flushes"),
+                hit_ratio()
+            ),
             None if reads > 0 => {
-                format!("At a hit ratio of {}", format::error_rate(self.hits as f64 / reads as f64))
+                format!("At a hit ratio of {}", hit_ratio())
             }
             None if self.failed > 0 => return format!("{failures} {period}."),
             None => return "The cache has served no reads yet.".to_owned(),

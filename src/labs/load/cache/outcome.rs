@@ -28,6 +28,7 @@ pub(super) struct Traffic {
     pub waits: u64,
     pub queries: u64,
     pub failed: u64,
+    pub flushes: usize,
     pub anomalies: Anomalies,
     /// What every miss has in common, if anything.
     pub miss_cause: Option<MissCause>,
@@ -86,12 +87,12 @@ impl Outcome {
     pub fn at(history: &History<ServiceWorld<Caching>>, at: Micros) -> Self {
         let world = history.last();
         let recording = world.recording();
+        let flushes = recording
+            .events_until(at)
+            .iter()
+            .filter(|event| event.change == Change::Fault(FaultKind::Flush))
+            .count();
         if let Some(replays) = world.params.replays(recording, at) {
-            let flushes = recording
-                .events_until(at)
-                .iter()
-                .filter(|event| event.change == Change::Fault(FaultKind::Flush))
-                .count();
             return Self::Sequence { replays, flushes };
         }
 
@@ -111,6 +112,7 @@ impl Outcome {
             waits: period.sum(CACHE, waited),
             queries: period.sum(DATABASE, |stats| stats.started),
             failed: period.sum(Scope::Overall, Stats::failed),
+            flushes,
             anomalies,
             miss_cause: miss_cause(recording, at).filter(|_| !world.params.has_writes()),
             finding: harm(&world.params, recording, at)

@@ -109,3 +109,10 @@ fn a_sequence_names_the_flushes_so_far() {
     let headline = explanation_of("scenario=loop;do=2s:flush,9s:flush;at=5s").headline;
     assert!(headline.starts_with("With 1 flush, LRU hits"), "{headline}");
 }
+
+#[test]
+fn zipf_traffic_names_the_flushes_so_far() {
+    let link = "length=12s;pattern=zipf;rate=10;do=2s:flush,4s:flush,9s:flush;at=6s";
+    let headline = explanation_of(link).headline;
+    assert!(headline.contains("With 2 flushes and a hit ratio"), "{headline}");
+}

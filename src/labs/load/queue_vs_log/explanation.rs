@@ -112,7 +112,7 @@ impl Progress {
         if !problems.is_empty() {
             format!("{status}, {}", problems.join(", "))
         } else if self.processed() > 1 {
-            format!("{status}, in order")
+            format!("{status}, in order per key")
         } else {
             status
         }

@@ -81,3 +81,9 @@ fn a_reordering_is_blamed_only_on_what_came_before_it() {
 fn a_loss_is_reported_before_its_interval_ends() {
     assert!(explanation_of("scenario=crash;at=4500ms").headline.ends_with("1 lost."));
 }
+
+#[test]
+fn the_headline_claims_order_only_per_key() {
+    let headline = explanation_of("scenario=sticky;at=end").headline;
+    assert_eq!(headline, "Log: done at 66 s, in order per key.");
+}
