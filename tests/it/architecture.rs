@@ -6,7 +6,7 @@ use hb_diagram::{Activity, Detail, Diagram, Format, Health, Layout, Role};
 use hb_service_sim::{Experiment, Scope};
 use hb_service_views::activity::{Moment, Peaks};
 use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup};
-use hb_sim::{DynHistory, History, Micros, Run};
+use hb_sim::{DynHistory, History, Micros, Run, World};
 
 fn activity(recording: &Recording, diagram: &Diagram, at: Micros) -> Activity {
     let (window, at) = recording.moment(at);
