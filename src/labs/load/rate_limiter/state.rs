@@ -8,7 +8,7 @@ use hb_sim::{Micros, cast};
 
 use super::RateLimiter;
 use super::params::{self, Algorithm, Counting};
-use super::world::{Peak, WINDOW, selected};
+use super::world::{Peak, WINDOW};
 
 /// How long a request takes to cross a wire, so that the eye can follow it.
 pub(super) const TRIP: Micros = Micros::from_millis(125);
@@ -87,8 +87,13 @@ pub(super) struct State<'a> {
 impl<'a> State<'a> {
     /// Reads the run at `at`.
     pub fn read(world: &'a ServiceWorld<RateLimiter>, at: Micros) -> Self {
+        Self::of(world, world.params.config.get(params::ALGORITHM), at)
+    }
+
+    /// Like [`Self::read`], for any of the algorithms.
+    pub fn of(world: &'a ServiceWorld<RateLimiter>, algorithm: Algorithm, at: Micros) -> Self {
         let config = &world.params.config;
-        let recording = selected(world);
+        let recording = world.recordings().get(algorithm as usize).unwrap_or(world.recording());
 
         // Every design in this lab starts with a gateway service that has a rate limit.
         let gateway = recording.setup.design.services.first();
@@ -112,7 +117,7 @@ impl<'a> State<'a> {
 
         Self {
             snapshot: Snapshot::new(recording, at, TRIP),
-            algorithm: config.get(params::ALGORITHM),
+            algorithm,
             counting,
             exceeds_one_count,
             rate: config.get(params::RATE),

@@ -3,6 +3,8 @@
 use hb_service_sim::Scope;
 use hb_sim::Micros;
 
+use super::params::Algorithm;
+use super::state::{State, Verdict};
 use super::world::Peak;
 use super::{Metric, RateLimiter};
 use hb_service_views::ServiceWorld;
@@ -67,4 +69,14 @@ fn full_local_limits_do_not_solve_the_gateway_challenge() {
 fn the_headline_is_about_the_selected_algorithm() {
     let headline = explanation_of("scenario=split-limit;start=400ms;sticky=on;at=end").headline;
     assert!(headline.contains("the sliding log lets only 5 requests"), "{headline}");
+}
+
+#[test]
+fn a_token_bucket_is_judged_while_another_algorithm_is_selected() {
+    for (link, verdict) in [("gateways=1", Verdict::Burst), ("gateways=3", Verdict::OverLimit)] {
+        let history = simulate(link);
+        let state = State::of(history.last(), Algorithm::TokenBucket, history.end());
+
+        assert_eq!(state.verdict(), verdict, "{link}");
+    }
 }

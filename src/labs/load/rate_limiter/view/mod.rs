@@ -16,6 +16,8 @@ use hb_service_sim::Scope;
 use hb_sim::Micros;
 use leptos::prelude::*;
 
+use super::params::Algorithm;
+use super::state::{State, Verdict};
 use super::world::{Peak, WINDOW};
 use super::{RateLimiter, scene};
 use hb_service_views::view::lanes::{bars, legend};
@@ -110,7 +112,10 @@ impl Lanes {
 
         let Peak { start, requests } = Peak::of(recording, now);
         let window = (requests > 0).then(|| above.bar((start, start.plus(WINDOW)), tallest));
-        let class = if requests > world.params.limit() { "limiter-over" } else { "tick-label" };
+        let is_intended = row == Algorithm::TokenBucket as usize
+            && State::of(world, Algorithm::TokenBucket, now).verdict() == Verdict::Burst;
+        let is_over = requests > world.params.limit() && !is_intended;
+        let class = if is_over { "limiter-over" } else { "tick-label" };
 
         vec![
             path("limiter-window", window.unwrap_or_default()),
