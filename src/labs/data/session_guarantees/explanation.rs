@@ -64,7 +64,7 @@ fn describe_cause(cause: Cause) -> String {
 
 fn describe_anomaly(page: &Page, guarantee: Guarantee) -> &'static str {
     match (Cause::of(page), guarantee) {
-        (Some(Cause::NewSession), _) => "This session has no record of Ana’s post.",
+        (Some(Cause::NewSession), _) => "Violated for Ana, but promised only per session.",
         (Some(Cause::WindowExpired), _) => "The window ended before this follower caught up.",
         (Some(Cause::Moved { .. }), _) => "The load balancer lost Cleo’s sticky session.",
         (None, Guarantee::ReadYourWrites) => "The follower answered before Ana’s post got there.",

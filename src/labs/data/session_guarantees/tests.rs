@@ -86,3 +86,9 @@ fn a_guarantee_is_hidden_without_its_example() {
     let status = invariant_status("example=monotonic-reads", "read-your-writes");
     assert_eq!(status, InvariantStatus::NotApplicable);
 }
+
+#[test]
+fn a_second_device_distinguishes_the_user_from_the_session() {
+    let callout = explanation_of("scenario=other-device;at=end").callout.unwrap();
+    assert_eq!(callout, "Violated for Ana, but promised only per session.");
+}
