@@ -66,7 +66,7 @@ pub fn stats(history: &History<LeaderFollower<ReplicationLag>>, at: Micros) -> V
 
 fn description(headline: &str, moment: &Moment) -> String {
     let written = moment.writes().count();
-    let mut text = format!("{headline} Ana has sent {written} of her three writes to the leader.");
+    let mut text = format!("{headline} Ana has sent {written} of her 3 writes to the leader.");
     for node in FOLLOWERS {
         let is_visible =
             |(index, _): &(usize, &Write)| moment.holding(node, *index) == Holding::Visible;

@@ -57,3 +57,9 @@ fn lag_grows_until_the_write_is_applied() {
     assert_eq!(values(Micros::from_millis(1_000)), ["10 ms", "100 ms so far"]);
     assert_eq!(values(Micros::END), ["10 ms", "350 ms"]);
 }
+
+#[test]
+fn the_description_counts_writes_in_digits() {
+    let scene = draw(&simulate("scenario=reload"), Micros::END, Canvas::Narrow);
+    assert!(scene.description().contains("3 of her 3 writes"));
+}
