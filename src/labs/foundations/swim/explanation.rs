@@ -1,6 +1,7 @@
 //! The words for each outcome.
 
 use hb_sim::Explanation;
+use hb_sim::prose::count_of;
 use hb_sim::protocol::NodeId;
 
 use super::invariants::ACCURACY;
@@ -44,6 +45,11 @@ impl Outcome {
                     Letter(member)
                 ))
             }
+            Self::Restarted { member, count, activity } => activity.under(format!(
+                "Member {} has restarted, but the news hasn’t reached {} that declared it dead.",
+                Letter(member),
+                count_of(count as u64, "member")
+            )),
             Self::Doubted { entry, count, others, activity } => activity.under(format!(
                 "Member {} is alive, but it’s listed as {} by {count} of the other {others} \
                  members.",
@@ -68,19 +74,20 @@ fn explain_false_deaths(members: &[NodeId], mistake: Option<Mistake>) -> Explana
 
 /// Follows `result` with the safeguards that failed, if that was recorded.
 fn with_mistake(result: String, mistake: Option<Mistake>) -> Explanation {
-    let Some(Mistake { member, had_helpers, was_suspected }) = mistake else {
+    let Some(Mistake { member, had_helpers, was_suspected, was_paused }) = mistake else {
         return Explanation::new(result);
     };
 
     let member = Letter(member);
     let probes = if had_helpers { "Direct and indirect probes" } else { "One direct probe" };
+    let pause = if was_paused { " while it was paused" } else { "" };
     let refutation = if was_suspected { ", and no refutation arrived in time" } else { "" };
     let callout = match (had_helpers, was_suspected) {
         (false, false) => format!("One missing ack, and live {member} is declared dead."),
         (true, false) => format!("No ack on any path, so live {member} is declared dead."),
         (_, true) => format!("No refutation in time, so live {member} is declared dead."),
     };
-    Explanation::new(format!("{result} {probes} of {member} failed{refutation}."))
+    Explanation::new(format!("{result} {probes} of {member} failed{pause}{refutation}."))
         .with_callout(callout)
         .violating(&[ACCURACY])
 }

@@ -22,7 +22,9 @@ pub(super) enum Outcome {
     Removed { member: NodeId, detected_after: Micros, removed_after: Micros },
     /// A member has crashed, and this many survivors list it as suspect or dead.
     Crashed { member: NodeId, suspect: usize, dead: usize, survivors: usize, activity: Activity },
-    /// `count` of the `others` list a live member as suspect, or an earlier generation as dead.
+    /// A member has restarted, and `count` others still list an earlier generation as dead.
+    Restarted { member: NodeId, count: usize, activity: Activity },
+    /// `count` of the `others` list a live member as suspect.
     Doubted { entry: Entry, count: usize, others: usize, activity: Activity },
     /// Every member lists every other as alive.
     Healthy { refutations: usize, indirect_acks: usize, activity: Activity },
@@ -68,6 +70,9 @@ impl Outcome {
         let mut entries = world.states().flat_map(|node| node.list.entries());
         if let Some(entry) = entries.find(|entry| entry.health != Health::Alive) {
             let count = observer::count(world, entry.member, entry.health);
+            if entry.health == Health::Dead {
+                return Self::Restarted { member: entry.member, count, activity };
+            }
             return Self::Doubted { entry, count, others: world.members().len() - 1, activity };
         }
 
@@ -90,6 +95,8 @@ pub(super) struct Mistake {
     pub had_helpers: bool,
     /// Whether a suspicion timer ran out before the verdict.
     pub was_suspected: bool,
+    /// Whether the member was paused when that probe failed.
+    pub was_paused: bool,
 }
 
 impl Mistake {
@@ -97,13 +104,13 @@ impl Mistake {
     fn find(history: &History<Cluster<Swim>>, moment: &Moment, member: NodeId) -> Option<Self> {
         let generation = moment.world.states().nth(usize::from(member) - 1)?.own_entry().generation;
         let mut had_helpers_by_prober = BTreeMap::new();
-        let mut had_helpers_by_entry = BTreeMap::new();
+        let mut probes_by_entry = BTreeMap::new();
         let mut beliefs = BTreeMap::new();
 
-        let notes = history.notes_until(moment.now);
-        for (node, step) in
-            notes.flat_map(|(node, steps)| steps.iter().map(move |step| (node, step)))
-        {
+        let steps = history.entries_until(moment.now).iter().flat_map(|entry| {
+            entry.event.note.iter().flatten().map(move |step| (entry.at, entry.event.node, step))
+        });
+        for (at, node, step) in steps {
             let verdict = match step {
                 Step::Pinged(_) => {
                     had_helpers_by_prober.remove(&node);
@@ -114,9 +121,9 @@ impl Mistake {
                     None
                 }
                 Step::ProbeFailed(entry) if entry.member == member => {
-                    had_helpers_by_entry
+                    probes_by_entry
                         .entry(*entry)
-                        .or_insert(had_helpers_by_prober.get(&node) == Some(&true));
+                        .or_insert((at, had_helpers_by_prober.get(&node) == Some(&true)));
                     beliefs.insert(node, *entry);
                     (entry.health == Health::Dead).then_some(*entry)
                 }
@@ -131,11 +138,12 @@ impl Mistake {
             };
 
             if let Some(entry) = verdict.filter(|entry| entry.generation == generation) {
-                let had_helpers = *had_helpers_by_entry.get(&entry)?;
+                let (failed_at, had_helpers) = *probes_by_entry.get(&entry)?;
                 return Some(Self {
                     member,
                     had_helpers,
                     was_suspected: entry.health == Health::Suspect,
+                    was_paused: history.world_at(failed_at).status(member) == Status::Paused,
                 });
             }
         }

@@ -43,7 +43,8 @@ fn check_causes(sample: &SwimSample<'_>) {
             assert_eq!(observer::falsely_dead(world).count(), 0);
         }
         Outcome::Split { mistake, .. } | Outcome::FalseDeaths { mistake, .. } => {
-            let Mistake { member, had_helpers, was_suspected } = mistake.unwrap();
+            let Mistake { member, had_helpers, was_suspected, was_paused } = mistake.unwrap();
+            assert!(!was_paused || sample.has_action("pause"));
             assert_eq!(Moment::new(sample.history, sample.at).target, member);
             assert_eq!(
                 was_suspected,
@@ -64,6 +65,10 @@ fn check_causes(sample: &SwimSample<'_>) {
                 observer::count(world, member, Health::Dead),
                 observer::survivors(world).count()
             );
+        }
+        Outcome::Restarted { activity, .. } => {
+            assert!(sample.has_action("restart"));
+            check_activity(sample, activity);
         }
         Outcome::Crashed { activity, .. }
         | Outcome::Doubted { activity, .. }

@@ -112,3 +112,21 @@ fn a_false_death_names_every_safeguard_that_failed() {
     assert!(headline.contains("no refutation arrived in time"), "{headline}");
     assert_eq!(violations(link), [super::invariants::ACCURACY]);
 }
+
+#[test]
+fn a_verdict_from_before_a_restart_is_not_called_a_mistake() {
+    let headline = explanation_of("do=1s:crash:n4,13s:hold,15s:restart:n4;at=end").headline;
+
+    assert!(headline.contains("D has restarted, but the news hasn’t reached 5"), "{headline}");
+}
+
+#[test]
+fn a_pause_is_named_only_if_the_deciding_probe_failed_during_it() {
+    let faults = "do=1s:pause:n4,4s:resume:n4,7428575us:partition-out:n2.n4;at=end";
+    for (retransmits, is_named) in [(0, true), (3, false)] {
+        let link = format!("retransmits={retransmits};delay=100ms;{faults}");
+        let headline = explanation_of(&link).headline;
+
+        assert_eq!(headline.contains("while it was paused"), is_named, "{headline}");
+    }
+}
