@@ -50,6 +50,9 @@ impl Storm {
         let has_grace = grace_period > Micros::ZERO;
 
         match self.recovered_at {
+            Some(_) if self.counts.wasted > 0 => {
+                "Clients timed out in the queue, but their old logins still ran.".to_owned()
+            }
             Some(_) if self.marked_offline == 0 => format!(
                 "All were back within the {grace_period} grace period, so none appeared offline."
             ),

@@ -70,3 +70,12 @@ fn each_invariant_can_be_violated() {
 fn the_headline_keeps_up_between_reports() {
     assert!(explanation_of("at=3s").headline.starts_with("After 3 s, 1,500 of 25,000"));
 }
+
+#[test]
+fn the_callout_explains_wasted_logins_after_recovery() {
+    for settings in ["login-timeout=10s;logins=1500;grace=6s", "login-timeout=30s;grace=600ms"] {
+        let callout = explanation_of(&format!("jitter=5s;{settings};at=end")).callout.unwrap();
+
+        assert!(callout.contains("old logins still ran"), "{settings}: {callout}");
+    }
+}
