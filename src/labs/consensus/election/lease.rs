@@ -8,7 +8,7 @@
 use serde::Serialize;
 
 use super::majority::node_bit;
-use super::narration::{ElectionReason, format_duration};
+use super::narration::format_duration;
 use super::params::Election;
 use super::protocol::{Message, Node, Role, Timer};
 use hb_sim::protocol::{Context, NodeId, Protocol as _};
@@ -40,6 +40,10 @@ pub enum LeaseNote {
     StaleGrant,
     /// The lease expired, so the leader stepped down.
     Expired,
+    /// A candidate's lease is due for renewal before the election is decided.
+    RenewalDue,
+    /// A candidate's lease expired, and with it the votes of other nodes.
+    VotesExpired,
     /// Stepped down after a restart because the lease may have expired.
     ResignedAfterRestart,
     /// Backed off because the given node has granted a lease to another.
@@ -146,7 +150,7 @@ impl Election {
     }
 
     /// Handles a lease that expired without renewal. A candidate that is still short of a quorum
-    /// loses its votes.
+    /// loses its votes, but waits out its random backoff so that rivals don't retry in lockstep.
     pub(super) fn on_lease_expired(&self, node: &mut Node, ctx: &mut Context<'_, Self>) {
         match node.role {
             Role::Leader => {
@@ -154,8 +158,10 @@ impl Election {
                 ctx.note(LeaseNote::Expired.into());
             }
             Role::Candidate => {
-                let votes = node.acks.count_ones();
-                self.campaign(node, ElectionReason::TooFewVotes(votes), ctx);
+                // Ending the round also invalidates the votes that are still in flight.
+                node.lease_round = node.lease_round.saturating_add(1);
+                node.acks = node_bit(ctx.me());
+                ctx.note(LeaseNote::VotesExpired.into());
             }
             Role::Follower(_) | Role::Waiting => {}
         }
@@ -202,6 +208,10 @@ impl Election {
             LeaseNote::StaleGrant => "ignores the late lease grant".to_owned(),
             LeaseNote::Expired => {
                 format!("fewer than {quorum} nodes renewed the lease, so it steps down")
+            }
+            LeaseNote::RenewalDue => "will renew its lease right away if it wins".to_owned(),
+            LeaseNote::VotesExpired => {
+                "its vote request has expired, so it waits to retry".to_owned()
             }
             LeaseNote::ResignedAfterRestart => {
                 "its lease may have expired in the meantime, so it steps down".to_owned()

@@ -67,6 +67,7 @@ impl Election {
         }
 
         node.acks = node_bit(ctx.me());
+        node.is_renewal_due = false;
         self.cancel_leases(node, ctx);
         self.request_lease(node, ctx);
         if self.has_quorum(node) {
@@ -77,6 +78,11 @@ impl Election {
         node.role = Role::Candidate;
         ctx.cancel_timer(Timer::LeaderTimeout);
         ctx.cancel_timer(Timer::Heartbeat);
+        if self.lease.is_some() {
+            // The lease runs from this request, so a renewal can come due before the votes arrive.
+            self.schedule_heartbeat(ctx);
+        }
+
         for other in ctx.others() {
             ctx.send(other, Message::RequestVote(node.epoch, node.lease_round));
         }
@@ -101,6 +107,10 @@ impl Election {
     fn win_election(&self, node: &mut Node, ctx: &mut Context<'_, Self>) {
         ctx.cancel_timer(Timer::Election);
         self.become_leader(node, ctx);
+        if node.is_renewal_due {
+            ctx.set_timer(Timer::Heartbeat, Micros::ZERO);
+        }
+
         for other in ctx.others() {
             ctx.send(other, Message::Leader(node.epoch));
         }

@@ -114,6 +114,7 @@ impl Election {
             seen_writes: VersionVector::default(),
             last_acked_write: None,
             was_rejected: false,
+            is_renewal_due: false,
             lease_round: 0,
             lease_grants: LeaseGrants::default(),
             lease_holder: None,

@@ -55,6 +55,8 @@ pub struct Node {
     pub lease_round: u32,
     /// Leases: the grants for the latest requests.
     pub lease_grants: LeaseGrants,
+    /// Leases: whether this node's latest campaign outlasted a heartbeat interval.
+    pub is_renewal_due: bool,
     /// Leases: the holder of the unexpired lease that this node granted, if any.
     pub lease_holder: Option<LeaseHolder>,
 }
@@ -317,6 +319,10 @@ impl Protocol for Election {
             }
             Timer::Lease(_) => self.on_lease_expired(node, ctx),
             Timer::Suspect => self.suspect_leader(node, ctx),
+            Timer::Heartbeat if node.role == Role::Candidate && self.lease.is_some() => {
+                node.is_renewal_due = true;
+                ctx.note(LeaseNote::RenewalDue.into());
+            }
             Timer::Heartbeat => self.send_heartbeat(node, ctx),
             Timer::TokenAck(unresponsive, token) => {
                 self.skip_successor(node, unresponsive, token, ctx);

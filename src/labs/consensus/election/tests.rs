@@ -383,3 +383,34 @@ fn a_lease_that_ends_late_gets_no_credit() {
     assert!(callout("scenario=slow-clock;at=end").contains("gave up its lease late"));
     assert!(callout("scenario=slow-clock;clock-slowdown=0%;at=end").contains("lease ran out"));
 }
+
+/// An election whose round trip takes 40% of the lease.
+const SLOW_ELECTION: &str = "algorithm=majority;lease=on;leader-timeout=500ms;delay=100ms;\
+                             jitter=0pct;nodes=3;leader=none;do=5s:heal";
+
+#[test]
+fn the_winner_of_a_slow_election_renews_its_lease_in_time() {
+    let history = simulate(&format!("{SLOW_ELECTION};response-timeout=100ms"));
+
+    assert!(!history.transcript().contains("renewed the lease, so it steps down"));
+    assert!(roles_at(&history, 5_000).contains(&Role::Leader));
+    assert_eq!(violations_in(&history), [""; 0]);
+}
+
+#[test]
+fn lease_expiry_does_not_preempt_the_random_backoff() {
+    let history = simulate(&format!("{SLOW_ELECTION};response-timeout=500ms"));
+
+    assert!(history.transcript().contains("waits to retry"));
+    assert!(roles_at(&history, 5_000).contains(&Role::Leader));
+    assert_eq!(violations_in(&history), [""; 0]);
+}
+
+#[test]
+fn votes_that_arrive_after_the_lease_expires_elect_nobody() {
+    let link = SLOW_ELECTION.replace("leader-timeout=500ms", "leader-timeout=100ms");
+    let transcript = simulate(&format!("{link};response-timeout=500ms")).transcript();
+
+    assert!(transcript.contains("casts its one vote"));
+    assert!(!transcript.contains("wins epoch"));
+}
