@@ -52,7 +52,7 @@ impl Outcome {
 fn describe_cause(cause: Cause) -> String {
     match cause {
         Cause::NewSession => {
-            "Ana’s other device is a new session, so no guarantee applies.".to_owned()
+            "Ana’s other device is a new session, unaware of her write.".to_owned()
         }
         Cause::WindowExpired => "Ana reloaded after her leader read window had ended.".to_owned(),
         Cause::Moved { from, to } => format!(
