@@ -36,6 +36,8 @@ enum Role {
     Cell,
     /// Stands for a space.
     Space,
+    /// A term that its sentence defines.
+    Term,
 }
 
 /// Returns an element's role, or `None` if only its text matters, as with `<em>`.
@@ -48,6 +50,7 @@ fn role(element: &Element<'_, '_>) -> Option<Role> {
         "math" if has("display", "block") => Role::Skipped,
         "sup" if has("class", "cite") => Role::Skipped,
         "button" | "svg" => Role::Skipped,
+        "dfn" => Role::Term,
         "pre" => Role::Code,
         "td" | "th" => Role::Cell,
         "br" | "mspace" => Role::Space,
@@ -80,8 +83,8 @@ impl Extractor {
             push_text(&mut self.sections, "\n", Newlines::Keep);
         }
 
-        let is_definition = element.tag_name() == "dfn"
-            || element.get_attribute("class").as_deref() == Some("define");
+        let is_definition =
+            role == Role::Term || element.get_attribute("class").as_deref() == Some("define");
         if is_definition && let Some(section) = self.sections.last_mut() {
             section.concepts.extend(element.get_attribute("id"));
         }
