@@ -30,7 +30,7 @@ fn errors_are_contained(world: &World) -> Result<(), Violation> {
         let results = results(pool, world.now());
         if has_many_errors(&results) {
             return violated(format!(
-                "{} of {} requests failed with {}",
+                "{} of {} requests failed with {} by the end of the run",
                 format_thousands(results.failed()),
                 format_thousands(results.started),
                 pool.setup.label.to_lowercase()
