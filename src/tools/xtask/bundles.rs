@@ -40,7 +40,7 @@ pub fn build(profile: Profile) -> Result<PathBuf> {
 
     let assets = target_dir().join(format!("assets-{}", profile.name()));
     let mut inputs = Vec::from([PAGE, LABS, WORKER, SEARCH].map(|bundle| bundle.module(profile)));
-    inputs.extend(["index.html", "src/tools/xtask"].map(|path| root().join(path)));
+    inputs.extend(build_scripts().into_iter().chain([root().join("index.html")]));
     inputs.extend(scripts::install(profile)?.into_iter().chain([scripts::source_dir()]));
 
     files::build_if_stale(&assets, &files::fingerprint(&inputs).to_string(), || {
@@ -51,6 +51,11 @@ pub fn build(profile: Profile) -> Result<PathBuf> {
         })
     })?;
     Ok(assets)
+}
+
+/// Returns the code that decides how a bundle is packaged.
+fn build_scripts() -> [PathBuf; 2] {
+    ["src/tools/xtask", "src/tools/bindgen"].map(|path| root().join(path))
 }
 
 /// Compiles the binaries of `src/apps/web`, and meanwhile installs the tools that package them.
@@ -153,8 +158,7 @@ impl Bundle {
 
         // Cargo relinks every module after an edit to a lab, but some keep the same contents.
         let contents = fs::read(&module)?;
-        let build_scripts = files::fingerprint(&[root().join("src/tools/xtask")]);
-        let key = files::hash((contents, build_scripts));
+        let key = files::hash((contents, files::fingerprint(&build_scripts())));
 
         files::build_if_stale(&out, &key.to_string(), || {
             files::empty_dir(&out)?;
