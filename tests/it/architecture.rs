@@ -125,6 +125,7 @@ fn record(Experiment { design, workload, faults }: Experiment) -> Recording {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn solution_diagrams_fit_a_phone_and_agree_with_the_charts() {
     for challenge in challenges() {
         for (index, stage) in challenge.stages.iter().enumerate() {
@@ -141,6 +142,7 @@ fn solution_diagrams_fit_a_phone_and_agree_with_the_charts() {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn the_sandbox_accounts_for_every_request_in_its_headline() {
     for challenge in challenges() {
         let stage = challenge.stages.len() - 1;

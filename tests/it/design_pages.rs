@@ -19,6 +19,7 @@ fn content_with(challenges: &[(&str, &str)]) -> Files {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn new_file_gets_a_page_and_a_card() {
     let text = TICKET_SALE.replace("Ticket sale", "<i>Ours");
     let book = hb_prerender::build(&content_with(&[("ours", &text)])).unwrap();
@@ -30,6 +31,7 @@ fn new_file_gets_a_page_and_a_card() {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn build_reports_every_invalid_challenge() {
     let files = content_with(&[
         ("sandbox", TICKET_SALE),
@@ -48,6 +50,7 @@ fn build_reports_every_invalid_challenge() {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn build_rejects_a_simulation_that_the_text_does_not_show() {
     let mut files = content_with(&[]);
     let file = files.0.get_mut("simulations/ticket-sale.toml").unwrap();
@@ -60,6 +63,7 @@ fn build_rejects_a_simulation_that_the_text_does_not_show() {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn walkthrough_simulations_hold_on_their_own_seed_and_another() {
     let files = content_with(&[]);
     let files: Vec<_> =

@@ -104,6 +104,7 @@ fn mutated_links_round_trip() {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn mutated_links_simulate_to_completion() {
     for lab in LABS {
         // Most mutations decode to a run that has already been simulated.

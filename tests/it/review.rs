@@ -175,6 +175,7 @@ fn retention(label: &str, skip_one_in: u64, stability_factor: impl Fn(u64) -> f6
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn schedule_meets_target_retention() {
     let remembered = retention("readers matching the FSRS model", 7, |_| 1.0);
     let meets_target = (TARGET_RETENTION..TARGET_RETENTION + 0.01).contains(&remembered);

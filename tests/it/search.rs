@@ -194,6 +194,7 @@ fn lab_name_query_ranks_lab_near_top() {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn a_lab_is_one_result() {
     for (query, lab) in [("raft", "raft"), ("quorum", "quorum"), ("idempotency", "idempotency")] {
         let results = find_expanded(query, &Kind::ALL);
@@ -709,6 +710,7 @@ fn cheat_sheet_summaries_are_not_indexed() {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn summary_is_never_top_section() {
     for entry in book().glossary {
         let results = find(&entry.term);

@@ -236,7 +236,7 @@ pub fn fuzz(minutes: u16) -> Result<()> {
     let seconds = u32::from(minutes) * 60 / FUZZ_TESTS;
     let test = cmd!(
         sh,
-        "cargo test --locked --workspace --test it -- fuzz:: --nocapture --test-threads=1"
+        "cargo test --locked --workspace --test it -- fuzz:: --include-ignored --nocapture --test-threads=1"
     );
     Ok(test.env("FUZZ_SECONDS", seconds.to_string()).run()?)
 }

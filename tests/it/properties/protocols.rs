@@ -127,6 +127,7 @@ proptest! {
     /// With durable majority votes, at most one leader is obeyed at a time under partitions, loss,
     /// pauses, and crashes.
     #[test]
+    #[ignore = "slow: make ci"]
     fn majority_follows_at_most_one_leader(mut run in run(&election::LAB)) {
         for (parameter, value) in
             [("algorithm", "majority"), ("quorum", "majority"), ("durable-votes", "on")]
@@ -145,6 +146,7 @@ proptest! {
     /// With leases as well, at most one node even believes it is the leader. The exceptions are a
     /// paused node and one whose timers are fired manually, since neither sees its lease expire.
     #[test]
+    #[ignore = "slow: make ci"]
     fn leases_prevent_overlapping_leaders(mut run in run(&election::LAB)) {
         for (parameter, value) in [
             ("algorithm", "majority"),

@@ -9,7 +9,14 @@ use super::{expect_near, expect_relative, ratio, rounded};
 
 hb_test_support::lab_helpers!(ServiceWorld<HotShard>);
 
-references! { LAB: cached_reads, hot_shard_load, single_key_write_limit }
+references! {
+    LAB:
+    #[ignore = "slow: make ci"]
+    cached_reads,
+    #[ignore = "slow: make ci"]
+    hot_shard_load,
+    single_key_write_limit,
+}
 
 /// The celebrity scenario's request rate, per second.
 const RATE: f64 = 20_000.0;

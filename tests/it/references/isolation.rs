@@ -8,8 +8,11 @@ use super::with_commas;
 references! {
     LAB:
     hermitage,
+    #[ignore = "slow: make ci"]
     weaker_levels_match_postgres,
+    #[ignore = "slow: make ci"]
     serializable_matches_postgres,
+    #[ignore = "slow: make ci"]
     serializable_levels_commit_no_anomalies,
 }
 
@@ -156,6 +159,7 @@ fn serializable_levels_commit_no_anomalies() -> String {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn the_dependency_graph_explains_every_unserializable_result() {
     for level in [Level::ReadUncommitted, Level::ReadCommitted, Level::RepeatableRead] {
         let runs = random_runs(level).take(300);

@@ -10,6 +10,7 @@ use super::{expect_near, expect_relative, ratio};
 
 references! {
     LAB:
+    #[ignore = "slow: make ci"]
     split_vote_rate,
     wan_election_time,
     lan_downtime,
@@ -18,6 +19,7 @@ references! {
     etcd_quorum_cases,
     figure_7_log_repair,
     figure_8_overwrite,
+    #[ignore = "slow: make ci"]
     safety_under_random_faults,
 }
 

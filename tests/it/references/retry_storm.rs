@@ -8,8 +8,16 @@ use hb_theory::stats::Sample;
 use super::{design_file, expect_relative};
 
 references! {
-    LAB: layered_retry_amplification, mean_attempts, throttled_arrival_rate,
-    backoff_with_20_clients, backoff_with_50_clients, backoff_with_100_clients,
+    LAB:
+    layered_retry_amplification,
+    mean_attempts,
+    throttled_arrival_rate,
+    #[ignore = "slow: make ci"]
+    backoff_with_20_clients,
+    #[ignore = "slow: make ci"]
+    backoff_with_50_clients,
+    #[ignore = "slow: make ci"]
+    backoff_with_100_clients,
 }
 
 fn amplification(settings: &str) -> f64 {

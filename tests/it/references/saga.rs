@@ -6,7 +6,11 @@ use hb_sim::{Action, Config, History, Micros, Run, link};
 
 use super::with_commas;
 
-references! { LAB: execution_order }
+references! {
+    LAB:
+    #[ignore = "slow: make ci"]
+    execution_order,
+}
 
 /// The outcome of each step and compensation, as values of the lab's parameters.
 struct Outcomes {

@@ -103,6 +103,7 @@ fn assert_section_exists(action: Action) {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn the_cause_comes_first_and_following_the_advice_meets_the_requirement() {
     let text = fs::read_to_string(fixture("advice.toml")).unwrap();
     let cases = toml::from_str::<Cases>(&text).unwrap().cases;

@@ -79,6 +79,7 @@ fn overloaded_shortener() -> Challenge {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn adding_capacity_where_an_explanation_points_improves_the_measurement() {
     let challenge = overloaded_shortener();
     let p99 = |grade: &Grade| grade.report.total(Scope::Overall).latency.quantile(0.99).unwrap();

@@ -51,6 +51,7 @@ fn programs(design: &mut Design) -> impl Iterator<Item = &mut Vec<Step>> {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn solutions_pass_also_on_a_held_out_seed() {
     check_stages(|challenge, index, stage| {
         stage.solutions.iter().find_map(|solution| {
@@ -73,6 +74,7 @@ fn solutions_differ_in_more_than_their_numbers() {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn the_starting_design_fails_with_evidence() {
     check_stages(|challenge, index, _| {
         let grade = grade(challenge, index, &challenge.design);
@@ -84,6 +86,7 @@ fn the_starting_design_fails_with_evidence() {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn solutions_to_the_previous_stage_fail() {
     check_stages(|challenge, index, _| {
         let mut solutions = challenge.stages[index.checked_sub(1)?].solutions.iter();
@@ -104,6 +107,7 @@ fn every_stage_limits_availability_and_cost() {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn rejecting_everything_fails() {
     assert_caught(
         |design| {
@@ -133,6 +137,7 @@ fn acknowledging_without_storing_fails() {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn responding_without_doing_anything_fails() {
     assert_caught(
         |design| {
@@ -149,6 +154,7 @@ fn responding_without_doing_anything_fails() {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn buying_the_maximum_of_everything_fails() {
     assert_caught(
         |design| {
@@ -219,6 +225,7 @@ fn stage_index(challenge: &Challenge, id: &str) -> usize {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn wrong_designs_fail_and_other_sensible_designs_pass() {
     let directory = fixture("attempts");
     let mut surprises = Vec::new();
@@ -244,6 +251,7 @@ fn wrong_designs_fail_and_other_sensible_designs_pass() {
 
 /// Each design is a file named `CHALLENGE--STAGE--name.toml`, with the reason on its first line.
 #[test]
+#[ignore = "slow: make ci"]
 fn reviewed_designs_get_the_grade_that_they_were_labeled_with() {
     let mut surprises = Vec::new();
     for (label, should_pass) in [("good", true), ("wrong", false)] {

@@ -158,6 +158,7 @@ fn listed_as_harmless() -> BTreeSet<String> {
 }
 
 #[test]
+#[ignore = "slow: make ci"]
 fn every_mutant_fails_or_is_listed_as_harmless() {
     let listed = listed_as_harmless();
 

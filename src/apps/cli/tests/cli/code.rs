@@ -109,14 +109,16 @@ pub fn exercise_ids() -> Vec<String> {
 
 /// Defines a module of tests for each exercise.
 macro_rules! exercises {
-    ($($name:ident),+) => {
+    ($($(#[$attribute:meta])* $name:ident),+) => {
         $(mod $name {
             #[test]
+            $(#[$attribute])*
             fn starters_fail_and_two_solutions_pass() {
                 super::check_solutions(&stringify!($name).replace('_', "-"));
             }
 
             #[test]
+            $(#[$attribute])*
             fn planted_bugs_are_caught_and_explained() {
                 super::check_bugs(&stringify!($name).replace('_', "-"));
             }
@@ -135,7 +137,19 @@ macro_rules! exercises {
     };
 }
 
-exercises!(echo, unique_ids, broadcast, crdts, payment, register, raft);
+exercises!(
+    echo,
+    unique_ids,
+    payment,
+    #[ignore = "slow: make ci"]
+    broadcast,
+    #[ignore = "slow: make ci"]
+    crdts,
+    #[ignore = "slow: make ci"]
+    register,
+    #[ignore = "slow: make ci"]
+    raft
+);
 
 #[test]
 fn a_raft_that_reads_without_its_log_passes() {
