@@ -302,8 +302,8 @@ fn selecting_server_shows_actions_without_layout_shift() {
         session.click("[data-selection-action=write]").await;
         session
             .wait_until(
-                "a client writes",
-                "document.querySelector('.lab-log .log-sentence').textContent.startsWith('client')",
+                "Ana writes",
+                "document.querySelector('.lab-log .log-sentence').textContent.startsWith('Ana')",
             )
             .await;
 
