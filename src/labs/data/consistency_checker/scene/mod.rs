@@ -1,5 +1,5 @@
 //! The lab's scene: each client's requests on a timeline, above a single copy of the data that
-//! tries to give the same results. The simplest stale read gets its own picture, in [`reversal`].
+//! tries to give the same results. The simplest stale read gets its own picture, in `reversal`.
 
 mod layout;
 mod points;
