@@ -149,7 +149,9 @@ impl Matches {
                 self.ranges.push(&range);
             }
             if let Some(block) = &block {
-                self.add_to_block(block, word.folded);
+                // A paragraph with “clock” and “clocks” is no better a match than one with either.
+                let singular = word.folded.strip_suffix('s').unwrap_or(&word.folded);
+                self.add_to_block(block, singular.to_owned());
             }
         }
     }
