@@ -4,8 +4,8 @@ use hb_design::job::{self, Job, Output};
 use hb_design::{Challenge, edit::Draft};
 use hb_diagram::{Activity, Detail, Diagram, Format, Health, Layout, Role};
 use hb_service_sim::{Experiment, Scope};
-use hb_service_views::activity::{Moment, Peaks};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup};
+use hb_service_lab::activity::{Moment, Peaks};
+use hb_service_lab::{Recording, ServiceLab, ServiceWorld, Setup};
 use hb_sim::{DynHistory, History, Micros, Run, World};
 
 fn activity(recording: &Recording, diagram: &Diagram, at: Micros) -> Activity {

@@ -4,7 +4,7 @@ use hb_book::Files;
 use hb_design::{Challenge, SEEDS, Topic, comparison::Simulations, link};
 use hb_diagram::{Detail, Format, Layout};
 use hb_service_sim::Experiment;
-use hb_service_views::{ServiceLab, ServiceWorld};
+use hb_service_lab::{ServiceLab, ServiceWorld};
 use hb_sim::Run;
 
 const TICKET_SALE: &str = include_str!("../../content/challenges/ticket-sale.toml");

@@ -1,7 +1,7 @@
 //! Tests the adapter between labs and the service simulator, using `retry-storm`.
 
 use hb_labs::retry_storm::{LAB, RetryStorm};
-use hb_service_views::{ServiceWorld, actions};
+use hb_service_lab::{ServiceWorld, actions};
 use hb_sim::{Action, DynHistory, Micros, World};
 
 hb_test_support::lab_helpers!(ServiceWorld<RetryStorm>);

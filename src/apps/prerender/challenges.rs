@@ -5,7 +5,7 @@ use hb_book::{Book, Files, METHOD_CHAPTER, Markup, Page, Problem, Walkthrough};
 use hb_components::site::design_url::{SANDBOX, design_url};
 use hb_design::{Challenge, link};
 use hb_design_editor::mount::{self, Start};
-use hb_labs::render::render_to_string;
+use hb_lab_runtime::render::render_to_string;
 use hb_pages::layout::chapter_url;
 use hb_pages::{design, group, text};
 use maud::{PreEscaped, html};

@@ -8,7 +8,7 @@ use hb_code_editor::Start;
 use hb_components::site::design_url::exercise_url;
 use hb_components::site::next_activity::NextActivity;
 use hb_exercises::Exercise;
-use hb_labs::render::render_to_string;
+use hb_lab_runtime::render::render_to_string;
 use hb_pages::text;
 use maud::html;
 

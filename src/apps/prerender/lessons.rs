@@ -3,7 +3,8 @@
 use hb_book::{Book, Markup, Page, Problem, QuestionKind};
 use hb_components::layout::lesson::InitialStep;
 use hb_components::site::run_url::lesson_url;
-use hb_labs::{LABS, render};
+use hb_lab_runtime::render;
+use hb_labs::LABS;
 use hb_pages::layout::chapter_url;
 use hb_pages::text;
 use hb_service_sim::{Error, Field, parse_toml};

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use hb_components::layout::lesson::InitialStep;
-use hb_labs::render;
+use hb_lab_runtime::render;
 use hb_sim::lesson::{Lesson, Script, Step};
 use maud::{DOCTYPE, PreEscaped, html};
 

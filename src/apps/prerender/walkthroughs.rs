@@ -5,7 +5,7 @@ use hb_components::site::design_url::{design_url, sandbox_url};
 use hb_design::comparison::Simulations;
 use hb_design::{SEEDS, link};
 use hb_design_editor::mount::{self, Start};
-use hb_labs::render::render_to_string;
+use hb_lab_runtime::render::render_to_string;
 use hb_pages::design::walkthrough_url;
 use hb_pages::layout::chapter_url;
 use hb_pages::{interview, text};

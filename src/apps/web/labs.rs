@@ -6,7 +6,7 @@
 //! chunks goes in the main bundle, or in one of four files for groups of them.
 
 use hb_labs::each_lab;
-use hb_labs::runtime::{ChunkLoadError, ChunkLoaders, LabChunk, start};
+use hb_lab_runtime::runtime::{ChunkLoadError, ChunkLoaders, LabChunk, start};
 
 /// Defines a split point for each lab, and a function that loads a lab by name.
 ///
@@ -19,7 +19,7 @@ macro_rules! split_labs {
             use hb_components::layout::shell::{WorkbenchRenderer, WORKBENCH};
             use hb_design_editor::mount::{self, ImportFn, ImportLoader};
             use hb_labs as labs;
-            use hb_labs::runtime::{ChunkLoadError, EditorChunk, ExerciseView, LabChunk};
+            use hb_lab_runtime::runtime::{ChunkLoadError, EditorChunk, ExerciseView, LabChunk};
             use leptos::prelude::{AnyView, provide_context};
             use leptos::wasm_split::wasm_split;
 

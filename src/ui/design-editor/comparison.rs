@@ -7,9 +7,9 @@ use hb_design::comparison::{Compared, Comparison, Damage, Measurement};
 use hb_design::{SEEDS, Status};
 use hb_diagram::{Activity, Detail, Diagram, Fit, Format, Note};
 use hb_service_sim::Experiment;
-use hb_service_views::activity::{Moment, Peaks};
-use hb_service_views::view::architecture::{Architecture, legend};
-use hb_service_views::{Recording, Setup};
+use hb_service_lab::activity::{Moment, Peaks};
+use hb_service_views::architecture::{Architecture, legend};
+use hb_service_lab::{Recording, Setup};
 use hb_sim::Micros;
 use leptos::prelude::*;
 

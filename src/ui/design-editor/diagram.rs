@@ -2,8 +2,8 @@
 
 use hb_design::edit::Selection;
 use hb_diagram::{Activity, Connection, Detail, Diagram, Format, Health, Load, Note, Part};
-use hb_service_views::activity::{Moment, Peaks};
-use hb_service_views::view::architecture::Architecture;
+use hb_service_lab::activity::{Moment, Peaks};
+use hb_service_views::architecture::Architecture;
 use leptos::prelude::*;
 
 use crate::playhead;

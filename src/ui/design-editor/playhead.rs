@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use hb_components::draw::shape::html;
 use hb_components::reactive::shared::Shared;
-use hb_service_views::{Recording, format};
+use hb_service_lab::{Recording, format};
 use hb_sim::Micros;
 use leptos::prelude::*;
 

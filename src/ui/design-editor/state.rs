@@ -7,7 +7,7 @@ use hb_components::reactive::shared::Shared;
 use hb_design::Challenge;
 use hb_design::edit::{Draft, Edit, History, Selection};
 use hb_service_sim::{Design, Error, Experiment};
-use hb_service_views::Recording;
+use hb_service_lab::Recording;
 use hb_sim::Micros;
 use leptos::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use hb_labs::cache::{Caching, LAB, Metric};
 use hb_service_sim::{Counter, Stats};
-use hb_service_views::ServiceWorld;
+use hb_service_lab::ServiceWorld;
 use hb_sim::Micros;
 
 use super::{expect_near, ratio};

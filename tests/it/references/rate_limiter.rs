@@ -2,7 +2,7 @@
 
 use hb_labs::rate_limiter::{LAB, Metric, RateLimiter};
 use hb_service_sim::Scope;
-use hb_service_views::{Recording, ServiceLab, ServiceWorld};
+use hb_service_lab::{Recording, ServiceLab, ServiceWorld};
 use hb_sim::Micros;
 
 use super::expect_near;

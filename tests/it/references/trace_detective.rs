@@ -7,7 +7,7 @@ use hb_labs::trace_detective::params::{Cause, Evidence, SpanStart, Suspect};
 use hb_labs::trace_detective::telemetry::SLOW_CALL;
 use hb_labs::trace_detective::{Incident, LAB, Telemetry};
 use hb_service_sim::{Report, Scope, Simulation, Stats, Traffic, Workload};
-use hb_service_views::{Recording, Setup};
+use hb_service_lab::{Recording, Setup};
 use hb_sim::Micros;
 
 use super::expect_relative;

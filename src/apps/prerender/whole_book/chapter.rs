@@ -6,7 +6,7 @@ use hb_book::{
 };
 use hb_components::site::run_url::lab_url;
 use hb_labs::catalog::Labs;
-use hb_labs::render;
+use hb_lab_runtime::render;
 use hb_pages::layout::chapter_url;
 use hb_pages::questions::level_label;
 use hb_pages::text;

@@ -1,7 +1,7 @@
 //! Declaration of the `backpressure` lab: scenarios, metrics, and reference results.
 
 use super::{Params, params};
-use hb_service_views as service;
+use hb_service_lab as service;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The declaration of the backpressure lab.

@@ -1,6 +1,6 @@
 //! What the reader can do to the server, and to the traffic.
 
-use hb_service_views::offers::{standard, toggle};
+use hb_service_lab::offers::{standard, toggle};
 use hb_sim::{ActionTarget, Offer, Run};
 
 use super::params::{self, QueueOrder};

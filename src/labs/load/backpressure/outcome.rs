@@ -1,7 +1,7 @@
 //! What has become of the excess load by one moment, and why.
 
 use hb_service_sim::{Change, Failure, FaultKind, Scope, Stats};
-use hb_service_views::Period;
+use hb_service_lab::Period;
 use hb_sim::{History, Micros};
 
 use super::invariants::{KEEPS_UP, MAX_QUEUE};

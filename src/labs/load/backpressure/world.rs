@@ -10,7 +10,7 @@ use super::invariants;
 use super::outcome::Outcome;
 use super::params::{self, QueueOrder, ServiceTime};
 use super::{LAB, Metric, Params};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, scene, to_millis};
+use hb_service_lab::{Recording, ServiceLab, ServiceWorld, Setup, scene, to_millis};
 
 /// A simulated run of the backpressure lab.
 pub type Backpressure = ServiceWorld<Params>;

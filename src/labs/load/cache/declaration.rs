@@ -2,7 +2,7 @@
 
 use super::world::Caching;
 use super::{offers, params};
-use hb_service_views::{self as service, actions};
+use hb_service_lab::{self as service, actions};
 use hb_sim::{ActionKind, Basis, Lab, Reference, Scenario, Symptom, TargetKind, choices};
 
 /// The declaration of the caching lab.

@@ -1,6 +1,6 @@
 //! The words for each outcome.
 
-use hb_service_views::format;
+use hb_service_lab::format;
 use hb_sim::Explanation;
 
 use super::invariants;

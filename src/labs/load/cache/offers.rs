@@ -66,7 +66,7 @@ mod tests {
     use super::super::scene;
     use super::*;
 
-    hb_test_support::lab_helpers!(hb_service_views::ServiceWorld<crate::cache::Caching>);
+    hb_test_support::lab_helpers!(hb_service_lab::ServiceWorld<crate::cache::Caching>);
 
     #[test]
     fn every_target_has_offers() {

@@ -1,7 +1,7 @@
 //! What has become of the requests so far, and why.
 
 use hb_service_sim::{AnomalyKind, Change, Counter, Failure, FaultKind, Node, Scope, Stats};
-use hb_service_views::{Period, Recording, ServiceWorld};
+use hb_service_lab::{Period, Recording, ServiceWorld};
 use hb_sim::{History, Micros};
 
 use super::invariants;

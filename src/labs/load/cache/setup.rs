@@ -8,7 +8,7 @@ use hb_sim::{Config, Micros};
 
 use super::params::{self, OnWrite, Pattern, Protection};
 use super::sequence::{PACE, sent_at};
-use hb_service_views::Setup;
+use hb_service_lab::Setup;
 
 const USERS: &str = "users";
 pub(super) const CACHE: &str = "cache";

@@ -4,7 +4,7 @@ use hb_sim::Micros;
 
 use super::params::{Baseline, Policy};
 use super::{Caching, Metric};
-use hb_service_views::ServiceWorld;
+use hb_service_lab::ServiceWorld;
 
 hb_test_support::lab_helpers!(ServiceWorld<Caching>);
 

@@ -13,7 +13,7 @@ use super::invariants;
 use super::outcome::Outcome;
 use super::sequence::{self, Replay, sent_at};
 use super::{offers, params, setup};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup};
+use hb_service_lab::{Recording, ServiceLab, ServiceWorld, Setup};
 
 pub(super) const CACHE_ID: ComponentId = ComponentId(1);
 pub(super) const DATABASE_ID: ComponentId = ComponentId(2);

@@ -2,7 +2,7 @@
 
 use super::params;
 use super::world::CircuitBreaker;
-use hb_service_views as service;
+use hb_service_lab as service;
 use hb_sim::{Basis, Lab, MS, ParameterOverride, Reference, Scenario, Symptom, choices};
 
 /// The declaration of the circuit breaker lab.

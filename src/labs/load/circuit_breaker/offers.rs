@@ -1,8 +1,8 @@
 //! What the reader can do to a service, and to the call between two of them.
 
 use hb_service_sim::Call;
-use hb_service_views::format;
-use hb_service_views::offers::{standard, toggle};
+use hb_service_lab::format;
+use hb_service_lab::offers::{standard, toggle};
 use hb_sim::{ActionTarget, Micros, Offer, Param, ParamValue, Run};
 
 use super::params::{self, FailureMode, Placement};

@@ -1,7 +1,7 @@
 //! What has become of the store's pages at one moment, and why.
 
 use hb_service_sim::{BreakerState, Change, Counter, Failure, FaultKind, Scope, Stats};
-use hb_service_views::{Period, Recording};
+use hb_service_lab::{Period, Recording};
 use hb_sim::{History, Micros};
 
 use super::invariants::NO_CASCADE;

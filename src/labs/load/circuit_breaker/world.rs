@@ -16,7 +16,7 @@ use super::invariants;
 use super::outcome::Outcome;
 use super::params::{self, FailureMode, Pattern, Placement, WindowType};
 use super::{LAB, Metric};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup};
+use hb_service_lab::{Recording, ServiceLab, ServiceWorld, Setup};
 
 /// One service in the chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

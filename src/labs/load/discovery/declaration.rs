@@ -2,7 +2,7 @@
 
 use super::invariants::NOTHING_LOST;
 use super::{Params, offers, params};
-use hb_service_views as service;
+use hb_service_lab as service;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The declaration of the service discovery lab.

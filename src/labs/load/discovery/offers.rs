@@ -1,7 +1,7 @@
 //! What the reader can change by selecting something. A shutdown is planned from the settings, so
 //! every offer starts the run again.
 
-use hb_service_views::format;
+use hb_service_lab::format;
 use hb_sim::offer::Effect;
 use hb_sim::{ActionTarget, Micros, Offer, Run, cast};
 

@@ -1,7 +1,7 @@
 //! What the shutdowns have cost so far, and why.
 
 use hb_service_sim::{Change, Failure, FaultKind};
-use hb_service_views::Period;
+use hb_service_lab::Period;
 use hb_sim::{History, Micros};
 
 use super::Discovery;

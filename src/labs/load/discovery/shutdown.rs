@@ -5,7 +5,7 @@
 
 use hb_diagram::scene::Fault;
 use hb_service_sim::{FaultKind, Scope, Span};
-use hb_service_views::Recording;
+use hb_service_lab::Recording;
 use hb_sim::{Micros, cast};
 
 use super::world::{ATTEMPTS, CLIENTS, FIRST_TO_LEAVE, START, STOCK, TIMEOUT};

@@ -12,7 +12,7 @@ use super::invariants;
 use super::outcome::Outcome;
 use super::params::{self, Mode, Retries, Timing};
 use super::{LAB, Metric, Params, offers};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup};
+use hb_service_lab::{Recording, ServiceLab, ServiceWorld, Setup};
 
 /// A simulated run of the service discovery lab.
 pub type Discovery = ServiceWorld<Params>;

@@ -2,7 +2,7 @@
 
 use super::params;
 use super::world::HotShard;
-use hb_service_views::{self as service, actions};
+use hb_service_lab::{self as service, actions};
 use hb_sim::{ActionKind, Basis, Lab, Reference, Scenario, Symptom, TargetKind, choices};
 
 /// The declaration of the hot shard lab.

@@ -6,7 +6,7 @@ use hb_service_sim::{Counter, Scope};
 use hb_sim::Micros;
 
 use super::setup::SHARD;
-use hb_service_views::{Period, Recording};
+use hb_service_lab::{Period, Recording};
 
 /// The requests per second that reach one shard.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

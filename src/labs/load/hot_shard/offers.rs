@@ -1,7 +1,7 @@
 //! What the reader can do to a shard.
 
-use hb_service_views::ServiceWorld;
-use hb_service_views::offers::standard;
+use hb_service_lab::ServiceWorld;
+use hb_service_lab::offers::standard;
 use hb_sim::{ActionKind, ActionTarget, Offer, Run, cast};
 
 use super::HotShard;

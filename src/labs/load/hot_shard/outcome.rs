@@ -1,6 +1,6 @@
 //! How the load is spread at one moment, and why.
 
-use hb_service_views::ServiceWorld;
+use hb_service_lab::ServiceWorld;
 use hb_sim::{History, Micros};
 
 use super::HotShard;

@@ -15,7 +15,7 @@ use hb_theory::hashing::splitmix;
 
 use super::HotShard;
 use super::params::{Pattern, Strategy};
-use hb_service_views::Setup;
+use hb_service_lab::Setup;
 
 const USERS: &str = "users";
 pub(super) const CACHE: &str = "cache";

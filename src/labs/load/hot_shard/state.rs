@@ -1,8 +1,8 @@
 //! What is true of the shards at one time.
 
 use hb_service_sim::{Change, Failure, FaultKind, Node, Scope, Stats};
-use hb_service_views::scene::{Instance, Snapshot};
-use hb_service_views::{Period, Recording, format};
+use hb_service_lab::scene::{Instance, Snapshot};
+use hb_service_lab::{Period, Recording, format};
 use hb_sim::Micros;
 
 use super::params::Strategy;

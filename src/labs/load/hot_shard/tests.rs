@@ -1,7 +1,7 @@
 //! Which mitigation helps with which kind of skew.
 
 use super::{HotShard, Metric};
-use hb_service_views::{Event, ServiceWorld};
+use hb_service_lab::{Event, ServiceWorld};
 use hb_sim::World;
 
 hb_test_support::lab_helpers!(ServiceWorld<HotShard>);

@@ -11,8 +11,8 @@ use super::loads::Loads;
 use super::outcome::Outcome;
 use super::params::{self, Pattern, Strategy};
 use super::setup::SHARD;
-use hb_service_views::actions::Targets;
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, format, to_millis};
+use hb_service_lab::actions::Targets;
+use hb_service_lab::{Recording, ServiceLab, ServiceWorld, Setup, format, to_millis};
 
 /// The settings of a run of the hot shard lab.
 #[derive(Clone, Copy, Debug)]

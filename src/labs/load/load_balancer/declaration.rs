@@ -2,7 +2,7 @@
 
 use super::params;
 use super::world::LoadBalancer;
-use hb_service_views as service;
+use hb_service_lab as service;
 use hb_sim::{Basis, Lab, ParameterOverride, Reference, Scenario, Symptom, choices};
 
 /// The lab that compares load balancing policies on two identical server pools.

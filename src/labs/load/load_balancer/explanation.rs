@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use hb_service_views::format;
+use hb_service_lab::format;
 use hb_sim::Explanation;
 use hb_sim::prose::{capitalize, format_thousands, join_names, machine_letter};
 

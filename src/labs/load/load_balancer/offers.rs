@@ -1,9 +1,9 @@
 //! What the reader can do to a server, and to the load balancers.
 
 use hb_service_sim::FaultKind;
-use hb_service_views::ServiceWorld;
-use hb_service_views::actions::RESTART;
-use hb_service_views::offers::{standard, toggle};
+use hb_service_lab::ServiceWorld;
+use hb_service_lab::actions::RESTART;
+use hb_service_lab::offers::{standard, toggle};
 use hb_sim::{ActionTarget, Micros, Offer, Run};
 
 use super::params::{self, Condition};

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use hb_service_sim::{Change, Failure, FaultKind, Scope, Stats};
-use hb_service_views::{FailureSource, Period, ServiceWorld};
+use hb_service_lab::{FailureSource, Period, ServiceWorld};
 use hb_sim::{History, Micros, cast};
 
 use super::invariants::FEW_ERRORS;

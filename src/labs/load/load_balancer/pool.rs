@@ -1,8 +1,8 @@
 //! What the simulator has recorded about one pool by one time. The outcome and the scene share it.
 
 use hb_service_sim::{Change, Event, Failure, FaultKind, Node, Scope, Stats};
-use hb_service_views::scene::{Instance, Snapshot};
-use hb_service_views::{Period, Recording, ServiceWorld};
+use hb_service_lab::scene::{Instance, Snapshot};
+use hb_service_lab::{Period, Recording, ServiceWorld};
 use hb_sim::{History, Micros, cast};
 
 use super::invariants::has_many_errors;

@@ -2,7 +2,7 @@
 
 use hb_diagram::scene::Scene;
 use hb_service_sim::{Change, FaultKind, Scope, Stats};
-use hb_service_views::{Period, ServiceWorld};
+use hb_service_lab::{Period, ServiceWorld};
 use hb_sim::prose::machine_letter;
 use hb_test_support::Sample;
 

@@ -1,6 +1,6 @@
 //! Checks the runs that the load balancing chapter describes.
 
-use hb_service_views::{Event, ServiceWorld};
+use hb_service_lab::{Event, ServiceWorld};
 use hb_sim::{InvariantStatus, World};
 
 use super::invariants::FEW_ERRORS;

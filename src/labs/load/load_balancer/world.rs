@@ -4,7 +4,7 @@ use hb_service_sim::{
     Arrivals, BalancerConfig, BalancerPolicy, Call, Client, Design, Distribution, Fault, FaultKind,
     OutlierEjection, Scope, Service, Stats, Step, Traffic, Warmup, Workload,
 };
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, scene, to_millis};
+use hb_service_lab::{Recording, ServiceLab, ServiceWorld, Setup, scene, to_millis};
 use hb_sim::prose::capitalize;
 use hb_sim::{ActionTarget, Config, Explanation, History, Lab, Micros, Offer, Property, Run, cast};
 

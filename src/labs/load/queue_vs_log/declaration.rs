@@ -1,7 +1,7 @@
 //! Declaration of the `queue-vs-log` lab: scenarios, metrics, and reference results.
 
 use super::{Params, offers, params};
-use hb_service_views as service;
+use hb_service_lab as service;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The lab that sends the same messages through a queue, a log, and a pub/sub topic.

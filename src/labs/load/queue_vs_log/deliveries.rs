@@ -8,7 +8,7 @@ use hb_sim::Micros;
 use super::names;
 use super::world::{BROKER_ID, DURATION};
 use super::{Model, Params, QueueVsLog};
-use hb_service_views::Recording;
+use hb_service_lab::Recording;
 
 /// One worker's attempt to process a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

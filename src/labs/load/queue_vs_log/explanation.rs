@@ -1,6 +1,6 @@
 //! The words for each outcome.
 
-use hb_service_views::format::duration;
+use hb_service_lab::format::duration;
 use hb_sim::Explanation;
 
 use super::deliveries::Progress;

@@ -1,6 +1,6 @@
 //! The names of the messages, orders, and workers, and a phrase for each model.
 
-use hb_service_views::format;
+use hb_service_lab::format;
 use hb_sim::prose::machine_letter;
 
 use super::{Model, Params};

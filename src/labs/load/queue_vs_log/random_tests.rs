@@ -1,7 +1,7 @@
 //! Checks the picture and the outcome of random runs against the recordings.
 
 use hb_service_sim::{Ack, Change, Counter, FaultKind, Scope};
-use hb_service_views::Recording;
+use hb_service_lab::Recording;
 use hb_sim::Micros;
 use hb_test_support::Sample;
 

@@ -9,7 +9,7 @@ use hb_sim::{ActionTarget, Config, Explanation, History, Lab, Micros, Offer, Pro
 use super::deliveries::{Progress, Status, progress};
 use super::outcome::Outcome;
 use super::{LAB, Metric, Model, Params, invariants, offers};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup};
+use hb_service_lab::{Recording, ServiceLab, ServiceWorld, Setup};
 
 /// The simulation state of the `queue-vs-log` lab, with one recording for each model.
 pub type QueueVsLog = ServiceWorld<Params>;

@@ -3,7 +3,7 @@
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 use super::{RateLimiter, offers, params};
-use hb_service_views as service;
+use hb_service_lab as service;
 
 /// The lab that gives the same traffic to five rate limiting algorithms.
 pub static LAB: Lab = Lab {

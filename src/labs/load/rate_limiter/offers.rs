@@ -86,7 +86,7 @@ mod tests {
     use super::super::scene;
     use super::*;
 
-    hb_test_support::lab_helpers!(hb_service_views::ServiceWorld<crate::rate_limiter::RateLimiter>);
+    hb_test_support::lab_helpers!(hb_service_lab::ServiceWorld<crate::rate_limiter::RateLimiter>);
 
     #[test]
     fn every_target_has_offers() {

@@ -1,6 +1,6 @@
 //! What the selected algorithm has let through by one moment, and why.
 
-use hb_service_views::ServiceWorld;
+use hb_service_lab::ServiceWorld;
 use hb_sim::{History, Micros};
 
 use super::params::{Algorithm, Counting};

@@ -1,7 +1,7 @@
 //! Checks the picture and the outcome of random runs against the recordings.
 
 use hb_service_sim::Scope;
-use hb_service_views::ServiceWorld;
+use hb_service_lab::ServiceWorld;
 use hb_test_support::Sample;
 
 use super::outcome::{Finding, Outcome};

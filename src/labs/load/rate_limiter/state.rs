@@ -2,8 +2,8 @@
 
 use hb_service_sim::LimiterConfig;
 use hb_service_sim::policy::limiter::Limiter;
-use hb_service_views::scene::Snapshot;
-use hb_service_views::{Recording, ServiceWorld};
+use hb_service_lab::scene::Snapshot;
+use hb_service_lab::{Recording, ServiceWorld};
 use hb_sim::{Micros, cast};
 
 use super::RateLimiter;

@@ -7,7 +7,7 @@ use super::params::Algorithm;
 use super::state::{State, Verdict};
 use super::world::Peak;
 use super::{Metric, RateLimiter};
-use hb_service_views::ServiceWorld;
+use hb_service_lab::ServiceWorld;
 
 hb_test_support::lab_helpers!(ServiceWorld<RateLimiter>);
 

@@ -10,7 +10,7 @@ use super::invariants;
 use super::outcome::Outcome;
 use super::params::{self, Algorithm, Counting, Pattern};
 use super::{LAB, Metric, offers};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, to_millis};
+use hb_service_lab::{Recording, ServiceLab, ServiceWorld, Setup, to_millis};
 
 const CLIENT: &str = "client";
 const GATEWAY: &str = "gateway";

@@ -2,7 +2,7 @@
 
 use super::params;
 use super::world::RetryStorm;
-use hb_service_views as service;
+use hb_service_lab as service;
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The lab in which retries keep a service overloaded after a short fault.

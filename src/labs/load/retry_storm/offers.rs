@@ -1,6 +1,6 @@
 //! What the reader can do to an instance, and to the clients.
 
-use hb_service_views::offers::{standard, toggle};
+use hb_service_lab::offers::{standard, toggle};
 use hb_sim::{ActionTarget, Offer, Run};
 
 use super::params::{self, Mode};

@@ -1,7 +1,7 @@
 //! How the service is doing at one moment, and why.
 
 use hb_service_sim::{Counter, FaultKind, Scope};
-use hb_service_views::scene::Instance;
+use hb_service_lab::scene::Instance;
 use hb_sim::{History, Micros};
 
 use super::invariants::RECOVERS;

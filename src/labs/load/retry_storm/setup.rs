@@ -7,7 +7,7 @@ use hb_service_sim::{
 use hb_sim::{Config, Micros};
 
 use super::params::{self, FailureMode};
-use hb_service_views::{Setup, format};
+use hb_service_lab::{Setup, format};
 
 pub const CLIENTS: &str = "clients";
 /// The optional layers between the clients and the inventory service.

@@ -6,7 +6,7 @@ use hb_sim::{InvariantStatus, Micros};
 use super::invariants::{NO_WASTED_WORK, RECOVERS};
 use super::world::backend;
 use super::{Metric, RetryStorm};
-use hb_service_views::ServiceWorld;
+use hb_service_lab::ServiceWorld;
 
 hb_test_support::lab_helpers!(ServiceWorld<RetryStorm>);
 
@@ -64,7 +64,7 @@ fn limiting_retries_or_queueing_delay_ends_the_storm() {
 fn outage_without_a_fault_does_not_mention_one() {
     let history = simulate("scenario=layers;rate=50;error-rate=100%;fault-duration=0ms;length=5s");
 
-    let outcome = hb_service_views::explain(&history, Micros::END).headline;
+    let outcome = hb_service_lab::explain(&history, Micros::END).headline;
     assert!(outcome.starts_with("The service is down:"), "{outcome}");
 
     let (_, violation) = history.verdicts()[0].violation.as_ref().unwrap();

@@ -10,8 +10,8 @@ use super::outcome::Outcome;
 use super::params::Mode;
 use super::setup::{self, INSTANCES, INVENTORY};
 use super::{LAB, Metric, params};
-use hb_service_views::actions::{RESTORE, SLOW, Targets};
-use hb_service_views::{Recording, ServiceLab, ServiceWorld, Setup, to_millis};
+use hb_service_lab::actions::{RESTORE, SLOW, Targets};
+use hb_service_lab::{Recording, ServiceLab, ServiceWorld, Setup, to_millis};
 
 /// The delay of a slow instance under contention, which makes an update five times as long.
 const SLOW_DELAY: Micros = Micros::from_millis(160);

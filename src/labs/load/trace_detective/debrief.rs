@@ -6,7 +6,7 @@ use super::incident::{NEW_VERSION, RATE, ZONES};
 use super::params::{Cause, Evidence};
 use super::telemetry::{AFFECTED_SHARE, CallRecord, SLOW_CALL};
 use super::{Incident, Telemetry};
-use hb_service_views::format::{duration, number, percent};
+use hb_service_lab::format::{duration, number, percent};
 
 impl Cause {
     /// Returns the evidence that confirms this cause, or `None` if the alert's trace is enough.

@@ -2,7 +2,7 @@
 
 use super::world::Investigation;
 use super::{invariants, offers, params};
-use hb_service_views as service;
+use hb_service_lab as service;
 use hb_sim::{Basis, Choices, Lab, Reference, Scenario, Symptom, choices};
 
 /// The distributed tracing lab.

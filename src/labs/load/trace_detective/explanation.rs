@@ -1,6 +1,6 @@
 //! The words for each outcome.
 
-use hb_service_views::format::{duration, percent};
+use hb_service_lab::format::{duration, percent};
 use hb_sim::{Explanation, capitalize};
 
 use super::Investigation;

@@ -9,7 +9,7 @@ use hb_service_sim::{
 use hb_sim::{Micros, Random, cast};
 
 use super::params::{Cause, Suspect};
-use hb_service_views::Setup;
+use hb_service_lab::Setup;
 
 /// Checkouts per second.
 pub const RATE: f64 = 200.0;

@@ -1,6 +1,6 @@
 //! Checks the picture and the outcome of random runs against the traces.
 
-use hb_service_views::format::duration;
+use hb_service_lab::format::duration;
 use hb_test_support::Sample;
 
 use super::outcome::{Finding, Outcome};

@@ -5,7 +5,7 @@ use hb_sim::Micros;
 
 use super::incident::{CUSTOMERS, INSTANCES, WINDOW};
 use super::params::{SpanStart, Suspect};
-use hb_service_views::Recording;
+use hb_service_lab::Recording;
 
 /// A checkout that takes longer than this is slow.
 pub const SLOW_CHECKOUT: Micros = Micros::from_millis(250);

@@ -54,7 +54,7 @@ fn pager_scenario_matches_the_chapter() {
     let (service, call) = telemetry.slowest_call(telemetry.checkout(88).unwrap()).unwrap();
     assert_eq!(service, Suspect::Stock);
     assert_eq!(
-        [call.latency, call.span].map(hb_service_views::format::duration),
+        [call.latency, call.span].map(hb_service_lab::format::duration),
         ["465 ms", "20 ms"]
     );
 

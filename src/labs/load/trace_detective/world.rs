@@ -10,7 +10,7 @@ use super::outcome::Outcome;
 use super::params::{self, Cause, Evidence, IncidentSource, Suspect};
 use super::telemetry::latency;
 use super::{Incident, LAB, Metric, Telemetry, offers};
-use hb_service_views::{ServiceLab, ServiceWorld, Setup, to_millis};
+use hb_service_lab::{ServiceLab, ServiceWorld, Setup, to_millis};
 
 /// An incident and the reader's progress on it.
 #[derive(Clone, Debug)]

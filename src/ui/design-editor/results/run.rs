@@ -5,7 +5,7 @@ use hb_components::reactive::shared::Shared;
 use hb_design::Grade;
 use hb_design::job::{Job, Output};
 use hb_service_sim::{Experiment, RequestId, Trace};
-use hb_service_views::{Recording, Setup};
+use hb_service_lab::{Recording, Setup};
 use leptos::prelude::*;
 
 use crate::state::Editor;

@@ -6,8 +6,8 @@ use hb_components::dom::task::TaskState;
 use hb_components::draw::shape::html;
 use hb_components::reactive::shared::Shared;
 use hb_service_sim::{Scope, Stats, Trace};
-use hb_service_views::view::{ChartSpec, Series, Source, Tone, Unit, chart, waterfall};
-use hb_service_views::{Recording, format};
+use hb_service_views::{ChartSpec, Series, Source, Tone, Unit, chart, waterfall};
+use hb_service_lab::{Recording, format};
 use leptos::prelude::*;
 
 use super::Results;

@@ -3,7 +3,7 @@
 use hb_components::draw::shape::{Shape, html};
 use hb_design::{Evidence, Grade, Improvement, Status, Topic, Verdict};
 use hb_service_sim::display_name;
-use hb_service_views::view::waterfall;
+use hb_service_views::waterfall;
 use hb_sim::prose::as_sentence;
 use leptos::prelude::*;
 

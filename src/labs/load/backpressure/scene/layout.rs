@@ -1,7 +1,7 @@
 //! Where the parts go. Requests flow from left to right, and responses return over the top.
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
-use hb_service_views::scene::Station;
+use hb_service_lab::scene::Station;
 use hb_sim::cast;
 
 use crate::backpressure::state::State;

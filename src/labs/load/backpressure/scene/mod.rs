@@ -9,8 +9,8 @@ use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Dot, Icon, Label, Link, Pill, Point, Scene, Stat, Tone, Trend,
 };
 use hb_service_sim::Scope;
-use hb_service_views::format;
-use hb_service_views::scene::{Instance, Stage, Stream};
+use hb_service_lab::format;
+use hb_service_lab::scene::{Instance, Stage, Stream};
 use hb_sim::{History, Micros, capitalize, cast};
 
 use self::layout::Layout;
@@ -33,7 +33,7 @@ pub fn draw(history: &History<Backpressure>, at: Micros, canvas: Canvas) -> Scen
     let Some(state) = State::read(history.last(), at.min(history.end())) else {
         return Scene::new(canvas, "These settings can’t be simulated.");
     };
-    let explanation = hb_service_views::explain(history, at);
+    let explanation = hb_service_lab::explain(history, at);
     let mut painter = Painter {
         scene: Scene::new(canvas, wording::description(&explanation, &state)),
         layout: Layout::new(canvas, &state),

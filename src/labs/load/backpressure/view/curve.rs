@@ -12,7 +12,7 @@ use hb_service_sim::Scope;
 use leptos::prelude::*;
 
 use crate::backpressure::{Backpressure, Params, params, theory};
-use hb_service_views::format;
+use hb_service_lab::format;
 
 /// Higher loads, in percent, are drawn at the right edge.
 const MAX_LOAD: f64 = 125.0;

@@ -11,7 +11,7 @@ use leptos::prelude::*;
 
 use super::world::served_in_time;
 use super::{Backpressure, scene};
-use hb_service_views::view::{ChartSpec, Series, ServiceViews, Tone, Unit, chart};
+use hb_service_views::{ChartSpec, Series, ServiceViews, Tone, Unit, chart};
 
 const IN_TIME: Series = Series::new("within 1 s", Tone::Good, |recording, interval| {
     let stats = recording.report.stats(Scope::Overall, interval)?;

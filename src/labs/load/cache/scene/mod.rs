@@ -6,7 +6,7 @@ mod tests;
 mod traffic;
 
 use hb_diagram::scene::{Canvas, Scene, Stat, Tone};
-use hb_service_views::ServiceWorld;
+use hb_service_lab::ServiceWorld;
 use hb_sim::{History, Micros};
 
 use super::Caching;
@@ -20,7 +20,7 @@ const CACHE: Tone = Tone::Purple;
 pub fn draw(history: &History<ServiceWorld<Caching>>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.last();
     let at = at.min(history.end());
-    let explanation = hb_service_views::explain(history, at);
+    let explanation = hb_service_lab::explain(history, at);
     let replays = world.params.replays(world.recording(), at);
     match world.params.sequence.as_ref().zip(replays) {
         Some((keys, replays)) => {

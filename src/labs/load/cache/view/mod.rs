@@ -11,8 +11,8 @@ use leptos::prelude::*;
 
 use super::world::{CACHE, DATABASE, hit_ratio};
 use super::{Caching, LAB, scene};
-use hb_service_views::ServiceWorld;
-use hb_service_views::view::{ChartSpec, Series, ServiceViews, Tone, Unit, chart};
+use hb_service_lab::ServiceWorld;
+use hb_service_views::{ChartSpec, Series, ServiceViews, Tone, Unit, chart};
 
 const QUERIES: ChartSpec = ChartSpec::new(
     "Database load",

@@ -4,7 +4,7 @@ use hb_diagram::scene::{
     Align, Canvas, Dot, Label, Link, Mark, Pill, Point, Rect, Route, Scene, Tone,
 };
 use hb_service_sim::{BreakerState, Failure};
-use hb_service_views::scene::Stream;
+use hb_service_lab::scene::Stream;
 use hb_sim::capitalize;
 
 use super::layout::Layout;

@@ -11,8 +11,8 @@ use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Fault, Group, Icon, Label, Link, Mark, Pill, Point, Rect, Scene,
     Stat, Target, Tone,
 };
-use hb_service_views::format;
-use hb_service_views::scene::crowd;
+use hb_service_lab::format;
+use hb_service_lab::scene::crowd;
 use hb_sim::{History, Micros, capitalize, cast};
 
 use self::layout::Layout;
@@ -31,7 +31,7 @@ pub fn draw(history: &History<Store>, at: Micros, canvas: Canvas) -> Scene {
     let store = history.world_at(at);
     let state = State::read(&store, at);
     let layout = Layout::new(canvas, &state);
-    let explanation = hb_service_views::explain(history, at);
+    let explanation = hb_service_lab::explain(history, at);
     let mut scene = Scene::new(canvas, wording::description(&explanation, &state));
 
     customers(&mut scene, &state, &layout);

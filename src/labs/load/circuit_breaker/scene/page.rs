@@ -1,7 +1,7 @@
 //! The page that the customers get, in a browser's window.
 
 use hb_diagram::scene::{Canvas, Cell, Group, Mark, Rect, Scene, Sign, Symbol, Tone};
-use hb_service_views::format;
+use hb_service_lab::format;
 
 use super::layout::Layout;
 use super::{PROTECTION, caption};

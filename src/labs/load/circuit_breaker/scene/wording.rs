@@ -1,7 +1,7 @@
 //! What the scene says.
 
 use hb_service_sim::Call;
-use hb_service_views::format;
+use hb_service_lab::format;
 use hb_sim::{Explanation, capitalize};
 
 use crate::circuit_breaker::params::FailureMode;

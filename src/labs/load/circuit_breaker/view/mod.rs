@@ -10,7 +10,7 @@ use leptos::prelude::*;
 
 use super::scene;
 use super::world::Store;
-use hb_service_views::view::{ServiceViews, chart};
+use hb_service_views::{ServiceViews, chart};
 
 /// Renders the lab with `run` loaded.
 #[must_use]

@@ -15,8 +15,8 @@ use leptos::prelude::*;
 use crate::circuit_breaker::world::{
     DELIVERY, PAGES_PER_SECOND, PRODUCT, Store, Tier, WEB, breaker_state, failure_mode,
 };
-use hb_service_views::format;
-use hb_service_views::view::lanes::{bars, legend};
+use hb_service_lab::format;
+use hb_service_views::lanes::{bars, legend};
 
 /// The left edge of the bands and charts, which leaves room for tick labels.
 const LEFT: f64 = 34.0;
@@ -42,7 +42,7 @@ pub(super) fn view(player: Player<Store>) -> AnyView {
     let snapshot = current_snapshot(player);
     let description = move || {
         let at = snapshot.get().world.now();
-        let explanation = player.history.with(|history| hb_service_views::explain(history, at));
+        let explanation = player.history.with(|history| hb_service_lab::explain(history, at));
         format!("Breaker state, blocked workers, and pages over time. {}", explanation.headline)
     };
 

@@ -11,7 +11,7 @@ use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Cell, Dot, Icon, Label, Link, Pill, Rect, Scene, Stat, Target,
     Tone,
 };
-use hb_service_views::format;
+use hb_service_lab::format;
 use hb_sim::prose::{format_thousands, machine_letter};
 use hb_sim::{History, Micros};
 
@@ -36,7 +36,7 @@ const TRIP: Micros = Micros::from_secs(1);
 pub fn draw(history: &History<Discovery>, at: Micros, canvas: Canvas) -> Scene {
     let at = at.min(history.end());
     let state = State::read(history.last(), at);
-    let explanation = hb_service_views::explain(history, at);
+    let explanation = hb_service_lab::explain(history, at);
     let layout = Layout { canvas };
     let mut scene = Scene::new(canvas, wording::description(&state, &explanation));
 

@@ -1,7 +1,7 @@
 //! What the scene says.
 
 use hb_diagram::scene::Tone;
-use hb_service_views::format;
+use hb_service_lab::format;
 use hb_sim::Explanation;
 use hb_sim::prose::count_of;
 

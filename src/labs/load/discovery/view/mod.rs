@@ -9,7 +9,7 @@ use hb_components::widgets::visualizations::Visualization;
 use leptos::prelude::*;
 
 use super::{Discovery, scene};
-use hb_service_views::view::{ChartSpec, ServiceViews, Unit, chart};
+use hb_service_views::{ChartSpec, ServiceViews, Unit, chart};
 
 const LOST: ChartSpec = ChartSpec::new("Lost requests", Unit::Rate, &[chart::FAILED]);
 

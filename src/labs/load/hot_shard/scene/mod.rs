@@ -8,7 +8,7 @@ mod wording;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{Actor, Canvas, Icon, Rect, Scene, Stat, Target, Tone};
-use hb_service_views::{ServiceWorld, format};
+use hb_service_lab::{ServiceWorld, format};
 use hb_sim::{History, Micros, cast};
 
 use super::HotShard;
@@ -23,7 +23,7 @@ const OTHER: Tone = Tone::Blue;
 /// Draws the load on the shards at `at`.
 pub fn draw(history: &History<ServiceWorld<HotShard>>, at: Micros, canvas: Canvas) -> Scene {
     let states: Vec<State<'_>> = states(history, at).collect();
-    let explanation = hb_service_views::explain(history, at);
+    let explanation = hb_service_lab::explain(history, at);
 
     let mut sentences = vec![explanation.headline];
     sentences.extend(history.last().recording().describe_faults(at));

@@ -5,8 +5,8 @@ use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Cell, Icon, Label, Link, Mark, Point, Rect, Route, Scene, Tone,
     text_width,
 };
-use hb_service_views::format;
-use hb_service_views::scene::Stream;
+use hb_service_lab::format;
+use hb_service_lab::scene::Stream;
 
 use super::{HOT, OTHER, database, target, wording};
 use crate::hot_shard::explanation;

@@ -6,8 +6,8 @@ use hb_components::player::playback::Player;
 use leptos::prelude::*;
 
 use super::{HotShard, scene};
-use hb_service_views::ServiceWorld;
-use hb_service_views::view::{ChartSpec, ServiceViews, chart};
+use hb_service_lab::ServiceWorld;
+use hb_service_views::{ChartSpec, ServiceViews, chart};
 
 const CHARTS: &[ChartSpec] = &[chart::THROUGHPUT, chart::LATENCY, chart::QUEUE];
 

@@ -5,7 +5,7 @@ use hb_diagram::scene::{
     Tone, wrap_text,
 };
 use hb_service_sim::Scope;
-use hb_service_views::scene::{Attempt, Stage};
+use hb_service_lab::scene::{Attempt, Stage};
 use hb_sim::cast;
 
 use super::{INLET_SHARE, wire, wording};

@@ -3,8 +3,8 @@
 use hb_diagram::scene::{
     Actor, Align, Canvas, Dot, Icon, Label, Link, Mark, Pill, Route, Scene, Tone,
 };
-use hb_service_views::format;
-use hb_service_views::scene::{Instance, Stage, Station, Stream};
+use hb_service_lab::format;
+use hb_service_lab::scene::{Instance, Stage, Station, Stream};
 use hb_sim::cast;
 use hb_sim::prose::machine_letter;
 

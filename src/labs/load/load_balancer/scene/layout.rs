@@ -1,7 +1,7 @@
 //! Where the parts of a pool's column go.
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
-use hb_service_views::scene::Station;
+use hb_service_lab::scene::Station;
 
 use crate::load_balancer::pool::{MAX_SHOWN, Pool};
 

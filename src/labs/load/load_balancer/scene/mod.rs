@@ -8,7 +8,7 @@ mod tests;
 mod wording;
 
 use hb_diagram::scene::{Callout, Canvas, Icon, Link, Point, Route, Scene, Stat, Tone};
-use hb_service_views::{ServiceWorld, format};
+use hb_service_lab::{ServiceWorld, format};
 use hb_sim::{History, Micros};
 
 use super::LoadBalancer;
@@ -26,7 +26,7 @@ const INLET_SHARE: f64 = 0.5;
 /// Draws the pools at `at`.
 pub fn draw(history: &History<ServiceWorld<LoadBalancer>>, at: Micros, canvas: Canvas) -> Scene {
     let pools = Pool::read_all(history, at);
-    let explanation = hb_service_views::explain(history, at);
+    let explanation = hb_service_lab::explain(history, at);
     let mut scene = Scene::new(canvas, wording::description(&explanation, &pools));
 
     match pools.as_slice() {

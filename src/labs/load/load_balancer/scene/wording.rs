@@ -1,7 +1,7 @@
 //! The scene's labels, and the details in its text equivalent.
 
 use hb_diagram::scene::Canvas;
-use hb_service_views::format;
+use hb_service_lab::format;
 use hb_sim::prose::machine_letter;
 use hb_sim::{Explanation, Micros};
 

@@ -9,8 +9,8 @@ use hb_components::widgets::visualizations::Visualization;
 use leptos::prelude::*;
 
 use super::{LoadBalancer, scene};
-use hb_service_views::ServiceWorld;
-use hb_service_views::view::{ServiceViews, chart};
+use hb_service_lab::ServiceWorld;
+use hb_service_views::{ServiceViews, chart};
 
 /// Renders the lab with `run` loaded.
 #[must_use]

@@ -12,7 +12,7 @@ use leptos::prelude::*;
 
 use crate::load_balancer::LoadBalancer;
 use crate::load_balancer::params::{self, Policy};
-use hb_service_views::{Recording, Setup, format};
+use hb_service_lab::{Recording, Setup, format};
 
 /// The report intervals to simulate, in milliseconds.
 const INTERVALS: [u64; 4] = [0, 200, 500, 1_000];

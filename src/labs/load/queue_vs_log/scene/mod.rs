@@ -13,7 +13,7 @@ use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Fault, Icon, Label, Mark, Part, Point, Rect, Scene, Stat,
     Target, Tone,
 };
-use hb_service_views::format::duration;
+use hb_service_lab::format::duration;
 use hb_sim::prose::machine_letter;
 use hb_sim::{History, Micros};
 

@@ -1,7 +1,7 @@
 //! The scene's text.
 
 use hb_diagram::scene::Tone;
-use hb_service_views::format::duration;
+use hb_service_lab::format::duration;
 
 use crate::queue_vs_log::deliveries::Status;
 use crate::queue_vs_log::names::{losses, message, short_name, worker};

@@ -13,7 +13,7 @@ use leptos::prelude::*;
 
 use super::world::DURATION;
 use super::{QueueVsLog, scene};
-use hb_service_views::view::{ServiceViews, chart, panel};
+use hb_service_views::{ServiceViews, chart, panel};
 
 /// The room for the time axis under a chart, in SVG units.
 const AXIS_HEIGHT: f64 = 24.0;

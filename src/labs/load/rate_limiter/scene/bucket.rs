@@ -1,7 +1,7 @@
 //! The bucket of a lone limiter, which holds tokens or waiting requests.
 
 use hb_diagram::scene::{Dot, Label, Link, Mark, Point, Rect, Route, Scene, Tone};
-use hb_service_views::scene::Stage;
+use hb_service_lab::scene::Stage;
 
 use super::{LIMITER, REQUEST, TOKEN, count_tone, wording};
 use crate::rate_limiter::params::Algorithm;

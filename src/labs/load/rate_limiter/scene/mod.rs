@@ -13,8 +13,8 @@ use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Dot, Icon, Label, Link, Mark, Pill, Point, Rect, Scene, Stat,
     Target, Tone,
 };
-use hb_service_views::ServiceWorld;
-use hb_service_views::scene::Stage;
+use hb_service_lab::ServiceWorld;
+use hb_service_lab::scene::Stage;
 use hb_sim::{History, Micros};
 
 use self::layout::Layout;
@@ -38,7 +38,7 @@ const GAUGE: Icon = Icon::Pictogram(
 pub fn draw(history: &History<ServiceWorld<RateLimiter>>, at: Micros, canvas: Canvas) -> Scene {
     let state = State::read(history.last(), at.min(history.end()));
     let layout = Layout::new(canvas, &state);
-    let explanation = hb_service_views::explain(history, at);
+    let explanation = hb_service_lab::explain(history, at);
     let mut scene = Scene::new(canvas, wording::description(&explanation, &state));
 
     endpoints(&mut scene, &layout, &state);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use hb_diagram::scene::{Align, Group, Label, Mark, Point, Rect, Scene, Tone};
-use hb_service_views::scene::{crosses, crowd};
+use hb_service_lab::scene::{crosses, crowd};
 use hb_sim::Micros;
 
 use super::{LIMITER, wording};

@@ -20,9 +20,9 @@ use super::params::Algorithm;
 use super::state::{State, Verdict};
 use super::world::{Peak, WINDOW};
 use super::{RateLimiter, scene};
-use hb_service_views::view::lanes::{bars, legend};
-use hb_service_views::view::offer_sandbox;
-use hb_service_views::{Recording, ServiceWorld};
+use hb_service_views::lanes::{bars, legend};
+use hb_service_views::offer_sandbox;
+use hb_service_lab::{Recording, ServiceWorld};
 
 type World = ServiceWorld<RateLimiter>;
 

@@ -2,7 +2,7 @@
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{Actor, Icon, Label, Link, Point, Rect, Route, Scene, Tone};
-use hb_service_views::format;
+use hb_service_lab::format;
 use hb_sim::cast;
 
 use super::layout::Layout;

@@ -2,7 +2,7 @@
 //! failures loop back underneath as retries.
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
-use hb_service_views::scene::Station;
+use hb_service_lab::scene::Station;
 use hb_sim::Micros;
 
 use crate::retry_storm::params;

@@ -12,8 +12,8 @@ use hb_diagram::scene::{
     Target, Tone,
 };
 use hb_service_sim::FaultKind;
-use hb_service_views::format;
-use hb_service_views::scene::{Instance, Stream, crowd};
+use hb_service_lab::format;
+use hb_service_lab::scene::{Instance, Stream, crowd};
 use hb_sim::prose::machine_letter;
 use hb_sim::{History, Micros, capitalize, cast};
 
@@ -40,7 +40,7 @@ pub fn draw(history: &History<World>, at: Micros, canvas: Canvas) -> Scene {
         return Scene::new(canvas, "These settings can’t be simulated.");
     };
     let layout = Layout::new(canvas, &state);
-    let explanation = hb_service_views::explain(history, at);
+    let explanation = hb_service_lab::explain(history, at);
     let mut scene = Scene::new(canvas, wording::description(&explanation, &state));
 
     if state.is_contention() {

@@ -1,6 +1,6 @@
 //! What the scene says.
 
-use hb_service_views::format;
+use hb_service_lab::format;
 use hb_sim::{Explanation, Micros};
 
 use crate::retry_storm::explanation::figure;

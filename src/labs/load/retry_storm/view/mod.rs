@@ -7,8 +7,8 @@ use leptos::prelude::*;
 
 use super::world::backend;
 use super::{RetryStorm, scene};
-use hb_service_views::ServiceWorld;
-use hb_service_views::view::{ChartSpec, Series, ServiceViews, Tone, Unit, chart};
+use hb_service_lab::ServiceWorld;
+use hb_service_views::{ChartSpec, Series, ServiceViews, Tone, Unit, chart};
 
 /// The requests per second that reach the service, including retries.
 const ATTEMPTS: Series = Series::new("attempts", Tone::Primary, |recording, index| {

@@ -5,7 +5,7 @@ use hb_diagram::scene::{
     Scene, Tone,
 };
 use hb_service_sim::Scope;
-use hb_service_views::format::{self, number, percent};
+use hb_service_lab::format::{self, number, percent};
 
 use super::icons::icon;
 use super::{target, wording};

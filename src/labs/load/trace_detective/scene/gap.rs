@@ -3,7 +3,7 @@
 use hb_diagram::scene::{
     Actor, Align, Cell, Dot, Icon, Label, Link, Pill, Point, Queue, Rect, Route, Scene, Tone,
 };
-use hb_service_views::format::duration;
+use hb_service_lab::format::duration;
 use hb_sim::Micros;
 
 use super::icons::icon;

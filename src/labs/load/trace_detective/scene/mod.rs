@@ -13,7 +13,7 @@ mod wording;
 
 use hb_diagram::scene::{Callout, Canvas, Point, Rect, Scene, Stat, Target, Tone};
 use hb_service_sim::Trace;
-use hb_service_views::format::{duration, percent};
+use hb_service_lab::format::{duration, percent};
 use hb_sim::{History, Micros};
 
 use self::close_up::CloseUp;
@@ -31,7 +31,7 @@ pub fn draw(history: &History<World>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.last();
     let telemetry = telemetry(world);
     let trace = telemetry.checkout(world.params.config.get(PERCENTILE));
-    let explanation = hb_service_views::explain(history, at);
+    let explanation = hb_service_lab::explain(history, at);
     let Some(checkout) = trace.and_then(|trace| Checkout::read(world, trace)) else {
         return Scene::new(canvas, format!("{} {}", explanation.headline, wording::NO_TRACE));
     };

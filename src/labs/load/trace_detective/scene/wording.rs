@@ -1,7 +1,7 @@
 //! The waterfall's labels and its text equivalent.
 
 use hb_diagram::scene::{Canvas, Tone};
-use hb_service_views::format::duration;
+use hb_service_lab::format::duration;
 use hb_sim::capitalize;
 
 use crate::trace_detective::checkout::{Checkout, Phase, Row, Segment};

@@ -13,7 +13,7 @@ use leptos::prelude::*;
 use super::params::{self, Evidence};
 use super::scene;
 use super::world::{Verdict, World};
-use hb_service_views::view::{offer_sandbox, panel};
+use hb_service_views::{offer_sandbox, panel};
 
 /// Renders the lab with `run` loaded.
 #[must_use]

@@ -12,7 +12,7 @@ use crate::trace_detective::params::{Evidence, PERCENTILE, Suspect};
 use crate::trace_detective::telemetry::{Dashboard, SLOW_CALL};
 use crate::trace_detective::world::{World, telemetry};
 use crate::trace_detective::{Telemetry, debrief, scene};
-use hb_service_views::format::{self, duration, number, percent};
+use hb_service_lab::format::{self, duration, number, percent};
 
 /// Draws the trace that is attached to the alert.
 pub fn alert(player: Player<World>) -> AnyView {

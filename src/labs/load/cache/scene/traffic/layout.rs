@@ -1,7 +1,7 @@
 //! Where the parts go. Reads flow down from a row of users, through the cache, to the database.
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
-use hb_service_views::scene::Station;
+use hb_service_lab::scene::Station;
 
 /// The number of people who stand for the users. Each is at the top of one lane.
 pub(super) const LANES: usize = 5;

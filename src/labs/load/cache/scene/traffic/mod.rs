@@ -10,8 +10,8 @@ use hb_diagram::scene::{
     Stat, Target, Timer, Tone,
 };
 use hb_service_sim::Counter;
-use hb_service_views::scene::Instance;
-use hb_service_views::{ServiceWorld, format};
+use hb_service_lab::scene::Instance;
+use hb_service_lab::{ServiceWorld, format};
 use hb_sim::prose::format_thousands;
 use hb_sim::{Explanation, Micros, cast};
 

@@ -1,8 +1,8 @@
 //! What is true of the users, the cache, and the database, as of the latest reporting interval.
 
 use hb_service_sim::{AnomalyKind, Counter, Node, Scope, Stats};
-use hb_service_views::ServiceWorld;
-use hb_service_views::scene::{Instance, Snapshot};
+use hb_service_lab::ServiceWorld;
+use hb_service_lab::scene::{Instance, Snapshot};
 use hb_sim::{Config, Micros};
 
 use crate::cache::Caching;

@@ -2,7 +2,7 @@
 
 use hb_diagram::scene::Tone;
 use hb_service_sim::{AnomalyKind, Failure};
-use hb_service_views::format;
+use hb_service_lab::format;
 use hb_sim::Explanation;
 use hb_sim::prose::format_thousands;
 

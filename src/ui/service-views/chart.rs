@@ -12,7 +12,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::{Source, percent_of};
-use crate::{Recording, format, to_millis};
+use hb_service_lab::{Recording, format, to_millis};
 
 /// The most round steps that a new y axis takes to reach the peak.
 const AXIS_STEPS: f64 = 5.0;

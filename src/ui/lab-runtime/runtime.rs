@@ -36,7 +36,7 @@ use hb_components::site::lab_loader::{
 use hb_components::site::release::{LoadFailure, diagnose_failure};
 use hb_components::site::{load_status, storage_notice};
 use hb_service_sim::Experiment;
-use hb_service_views::view::sandbox::SandboxLinker;
+use hb_service_views::sandbox::SandboxLinker;
 use hb_sim::{Lab, link};
 
 /// A lab loaded from its chunk.

@@ -6,7 +6,7 @@ use hb_service_sim::{Scope, Stats};
 use hb_sim::Micros;
 use leptos::prelude::*;
 
-use crate::Recording;
+use hb_service_lab::Recording;
 
 /// Returns path data for one bar per reporting interval that has ended by `at`.
 pub fn bars(

@@ -8,7 +8,7 @@ use hb_sim::Micros;
 use leptos::prelude::*;
 
 use super::percent_of;
-use crate::{Recording, format};
+use hb_service_lab::{Recording, format};
 
 /// How to name an instance: [`format::instance`] or [`format::numbered_instance`].
 pub type Naming = fn(&str, Option<usize>) -> String;
