@@ -219,7 +219,7 @@ impl<W: World> History<W> {
 }
 
 /// A type-erased [`History`].
-pub trait DynHistory: Debug + Send + Sync {
+pub trait DynHistory: Any + Debug + Send + Sync {
     /// Returns the number of events.
     fn event_count(&self) -> usize;
     /// Returns the time of the event at an index.

@@ -15,7 +15,7 @@ use super::parameter::{Choice, OnlyWith, Parameter};
 use super::protocol::{Cluster, NodeId, Protocol, faults};
 use super::run::Run;
 use super::typed::{Choices, ParamKey, ParamValue};
-use super::world::World;
+use super::world::{Slices, World};
 use hb_theory::cast;
 use hb_theory::time::Micros;
 
@@ -196,7 +196,12 @@ pub struct Engine {
     pub violations: fn(&Run) -> Vec<(&'static str, String)>,
     /// Simulates the run and returns its history.
     pub history: fn(&Run) -> Arc<dyn DynHistory>,
+    /// Like [`Self::history`], in slices. See [`World::start_in_slices`].
+    pub history_in_slices: fn(&Run) -> Option<HistorySlices>,
 }
+
+/// A simulation in progress.
+type HistorySlices = Slices<Arc<dyn DynHistory>>;
 
 impl Engine {
     /// Creates the engine for world `W`.
@@ -209,6 +214,7 @@ impl Engine {
             properties: describe_properties::<W>,
             violations: find_violations::<W>,
             history: |run| Arc::new(History::<W>::simulate(run)),
+            history_in_slices: simulate_in_slices::<W>,
         }
     }
 
@@ -228,6 +234,12 @@ impl Engine {
     pub fn metric(&self, run: &Run, metric: &str) -> Option<i64> {
         self.metrics(run, &[metric])[0]
     }
+}
+
+fn simulate_in_slices<W: World>(run: &Run) -> Option<HistorySlices> {
+    let mut start = W::start_in_slices(&run.config, run.seed, &run.actions)?;
+    let run = run.clone();
+    Some(Box::new(move || Some(Arc::new(History::simulate_from(start()?, &run)))))
 }
 
 fn measure<W: World>(run: &Run, metrics: &[&str]) -> Vec<Option<f64>> {

@@ -37,6 +37,8 @@ pub enum Effect {
     },
     /// Plays this run from its start instead, for what a model only has as a setting.
     Rerun(Box<Run>),
+    /// Shows this run instead, paused at its cursor, for an edit whose result is immediate.
+    Show(Box<Run>),
     /// Shows a sentence that says why it can't be done now.
     Refuse(&'static str),
 }
@@ -51,6 +53,11 @@ impl Offer {
     /// Offers another run, in which the setting with this ID has changed.
     pub fn rerun(id: &'static str, label: impl Into<String>, run: Run) -> Self {
         Self { id, label: label.into(), effect: Effect::Rerun(Box::new(run)) }
+    }
+
+    /// Like [`Self::rerun`], but goes straight to the run's cursor.
+    pub fn show(id: &'static str, label: impl Into<String>, run: Run) -> Self {
+        Self { id, label: label.into(), effect: Effect::Show(Box::new(run)) }
     }
 
     /// Keeps the place of an action that is unavailable now. `reason` is a sentence.
@@ -75,7 +82,7 @@ impl Offer {
     pub const fn action(&self, at: Micros) -> Option<Action> {
         match self.effect {
             Effect::Act { on, amount } => Some(Action { at, kind: self.id, on, amount }),
-            Effect::Rerun(_) | Effect::Refuse(_) => None,
+            Effect::Rerun(_) | Effect::Show(_) | Effect::Refuse(_) => None,
         }
     }
 }

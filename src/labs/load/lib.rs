@@ -1,12 +1,5 @@
 //! The labs on load, queues, caches, and running services.
 
-// Views are deeply nested types.
-#![recursion_limit = "256"]
-#![cfg_attr(
-    not(feature = "views"),
-    allow(dead_code, unused_imports, reason = "some items are only for the views")
-)]
-
 pub mod backpressure;
 pub mod cache;
 pub mod capacity;

@@ -1,4 +1,4 @@
-//! The registry of all labs, and the code that renders one by its ID.
+//! The registry of all labs.
 //!
 //! The labs are in five crates by topic, beside this one, and are re-exported here: `foundations`,
 //! `data`, `consensus`, `transactions`, and `load`. See `docs/adding-a-lab.md`.
@@ -6,16 +6,14 @@
 //! # Code map
 //!
 //! - The `labs!` macro lists the labs, and generates `LABS` and `NAMES`.
-//! - `render.rs` renders a lab as a full-page workbench, as a lesson, as an inline figure, or for
-//!   print.
-//! - `runtime.rs` hydrates labs in the browser.
 //! - `catalog.rs` describes the labs to the content build.
 //!
 //! # Layout of a lab
 //!
 //! Each lab is a directory, and exports only what the registry and the tests use. It has its `LAB`
 //! in `declaration.rs`, its parameters in `params.rs`, its model in `world.rs` or `protocol.rs`,
-//! its picture in `scene/`, and its UI in `view/`. `docs/explanations.md` lists the other files.
+//! its picture in `scene/`, and its views in `views.rs`.
+//! `docs/explanations.md` lists the other files.
 //!
 //! Larger models are split by topic. In `consensus/raft/`, for example, elections are in
 //! `election.rs`, and Raft's commit rule is `advance_commit_index` in `replication.rs`.
@@ -24,19 +22,16 @@
 //!
 //! # Invariants
 //!
-//! - Models compile without Leptos. Views are behind the `views` feature.
+//! - A lab is plain data and functions. It knows nothing of Leptos or the browser.
 //! - No lab imports another. Shared code belongs in a lower layer, or in a module of its own if
 //!   only one topic needs it, like `data/follower_scene/`.
-//! - Shared browser code never references `LABS` or `lab`, because that pulls every lab into the
-//!   shared WebAssembly module. Use `NAMES` if you need only the IDs.
+//! - Shared browser code never references `LABS` or `PLAYABLE`, which would pull every lab into
+//!   the shared WebAssembly module. Use `NAMES` if you need only the IDs.
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod catalog;
-#[cfg(feature = "views")]
-pub mod render;
-#[cfg(feature = "hydrate")]
-pub mod runtime;
 
+use hb_lab_views::Playable;
 pub use hb_labs_consensus::*;
 pub use hb_labs_data::*;
 pub use hb_labs_foundations::*;
@@ -54,10 +49,8 @@ macro_rules! labs {
         /// The IDs of all labs. Using only this list doesn't link any lab into a binary.
         pub static NAMES: &[&str] = &[$($lab::LAB.id),+];
 
-        /// The view of each lab, for prerendering. In the browser, views come from each lab's
-        /// chunk.
-        #[cfg(feature = "ssr")]
-        static VIEWS: &[(&Lab, render::ViewFn)] = &[$((&$lab::LAB, $lab::view::view)),+];
+        /// All labs with their views. In the browser, each comes from its own chunk instead.
+        pub static PLAYABLE: &[Playable] = &[$(Playable { lab: &$lab::LAB, views: $lab::views }),+];
 
         /// Passes the labs' module names to another macro. The labs bundle uses this to make each
         /// lab a separately loaded chunk.

@@ -6,11 +6,14 @@ use std::sync::Arc;
 use std::{env, iter, thread};
 
 use hb_diagram::scene::{Canvas, Scene, Stat};
+use hb_lab_views::{Context, Views};
 use hb_sim::protocol::{Cluster, NodeId, Protocol, faults};
 use hb_sim::{
     Action, ActionKind, ActionTarget, DynHistory, Explanation, History, Kind, Lab, Micros,
     Parameter, Random, Run, TargetKind, World, link,
 };
+
+use crate::check_views;
 
 /// The seeds of the runs that `make test` checks in each lab.
 pub const QUICK_SEEDS: Range<u64> = 0..3;
@@ -283,6 +286,8 @@ pub struct SceneTest<W: World> {
     pub draw: fn(&History<W>, Micros, Canvas) -> Scene,
     /// Returns the numbers under the scene.
     pub stats: fn(&History<W>, Micros) -> Vec<Stat>,
+    /// All of the lab's views.
+    pub views: Views,
     /// Compares the picture and the outcome with the world and the trace.
     pub check: fn(&Sample<'_, W>),
 }
@@ -321,16 +326,20 @@ impl<W: World> SceneTest<W> {
 
     fn check_run(&self, run: &Run) -> CalloutUse {
         let mut link = LinkOnPanic(run.clone());
-        let history = History::<W>::simulate(run);
+        let history = Arc::new(History::<W>::simulate(run));
+        let mut context = Context::new(run, history.clone());
 
         let mut random = Random::stream(run.seed, history.event_count() as u64);
-        let moments = (0..MOMENTS).map(|_| moment_after(&history, Micros::ZERO, &mut random));
+        let moments = (0..MOMENTS).map(|_| moment_after(history.as_ref(), Micros::ZERO, &mut random));
         let times = moments.chain([Micros::ZERO, run.cursor, Micros::END]);
 
         let mut callout = CalloutUse::Unneeded;
         for at in BTreeSet::from_iter(times.map(|at| at.min(history.end()))) {
             link.0.cursor = at;
             callout = callout.max(self.check_moment(&link.0, &history, at));
+
+            context.at = at;
+            check_views(&self.views, &context);
         }
         callout
     }
@@ -419,7 +428,8 @@ impl Drop for LinkOnPanic {
 macro_rules! random_run_tests {
     ($scene:ident, $check:expr) => {
         fn scene_test() -> $crate::SceneTest<impl hb_sim::World> {
-            $crate::SceneTest { draw: $scene::draw, stats: $scene::stats, check: $check }
+            let views = super::views();
+            $crate::SceneTest { draw: $scene::draw, stats: $scene::stats, views, check: $check }
         }
 
         #[allow(dead_code, reason = "not every lab has a chosen run")]

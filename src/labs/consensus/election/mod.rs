@@ -26,10 +26,10 @@ mod stats;
 #[cfg(test)]
 mod tests;
 mod timeline;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod writes;
 
 pub use declaration::LAB;
 use declaration::Metric;
 pub use params::{Algorithm, Election};
+pub use views::views;

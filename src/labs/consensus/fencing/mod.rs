@@ -24,8 +24,7 @@ pub mod scene;
 mod summary;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 
 use client::Client;
 pub use declaration::LAB;
@@ -33,3 +32,4 @@ use declaration::Metric;
 pub use narration::Note;
 pub use params::Params;
 pub use protocol::{C1, C2, Fencing};
+pub use views::views;

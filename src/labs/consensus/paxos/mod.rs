@@ -23,8 +23,7 @@ pub mod scene;
 mod story;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 
 pub use declaration::LAB;
 use declaration::Metric;
@@ -33,6 +32,7 @@ use params::Params;
 pub use params::ValueRule;
 pub use proposer::ValueSource;
 pub use protocol::Paxos;
+pub use views::views;
 
 use std::collections::BTreeMap;
 

@@ -49,8 +49,7 @@ mod symmetry;
 #[cfg(test)]
 mod tests;
 mod transfer;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod vote_summary;
 
 use client::Client;
@@ -63,4 +62,5 @@ pub use note::{Decision, Note};
 use params::Params;
 use protocol::Node;
 pub use protocol::Raft;
+pub use views::views;
 use server::{Role, Server};

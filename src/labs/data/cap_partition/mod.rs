@@ -20,8 +20,7 @@ mod random_tests;
 pub mod scene;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use bank::Bank;
@@ -29,3 +28,4 @@ pub use declaration::LAB;
 use declaration::Metric;
 pub use event::{ClientRequest, Reply};
 pub use params::Site;
+pub use views::views;

@@ -21,8 +21,7 @@ pub mod scene;
 mod session;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::LAB;
@@ -31,3 +30,4 @@ use operation::OpSet;
 pub use operation::Operation;
 use order::Model;
 pub use world::Checker;
+pub use views::views;

@@ -22,8 +22,7 @@ mod state;
 mod tests;
 mod text;
 mod typing;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::LAB;
@@ -31,3 +30,4 @@ use declaration::Metric;
 use replicas::{Event, EventKind, Replicas};
 use state::{DataKind, State, Value};
 pub use world::Crdt;
+pub use views::views;

@@ -23,8 +23,7 @@ pub mod scene;
 mod share;
 mod tests;
 mod theory;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::LAB;
@@ -34,3 +33,4 @@ use key_counter::{KeyCounter, KeyStats, NodeLoad, SchemeSet, SchemeStats};
 use params::Params;
 use share::{Share, format_thousands};
 pub use world::HashRing;
+pub use views::views;

@@ -18,11 +18,11 @@ pub mod scene;
 #[cfg(test)]
 mod tests;
 mod tree;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use bloom::BloomFilter;
 pub use declaration::LAB;
 use declaration::Metric;
 pub use world::LsmTree;
+pub use views::views;

@@ -16,11 +16,11 @@ mod replicas;
 pub mod scene;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::LAB;
 use declaration::Metric;
 pub use params::Params;
 pub use world::MerkleSync;
+pub use views::views;

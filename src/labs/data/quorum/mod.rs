@@ -27,8 +27,7 @@ mod store;
 mod tally;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 
 pub use declaration::LAB;
 use declaration::Metric;
@@ -40,3 +39,4 @@ use nodes::{Node, READER, READER_2, Spare};
 pub use operations::register_history;
 pub use params::Params;
 pub use protocol::Quorum;
+pub use views::views;

@@ -17,12 +17,12 @@ mod random_tests;
 pub mod scene;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::LAB;
 use declaration::Metric;
 pub use params::{Params, Strategy};
 pub use protocol::Execution;
+pub use views::views;
 use world::Generals;

@@ -23,8 +23,7 @@ pub mod scene;
 mod scheduled;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::LAB;
@@ -33,3 +32,4 @@ pub use entry::{ClockKind, LogEntry, Operation};
 pub use event::Event;
 use event::NtpResponse;
 pub use world::ClockSkew;
+pub use views::views;

@@ -19,8 +19,7 @@ pub mod scene;
 #[cfg(test)]
 mod tests;
 pub mod trace;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::LAB;
@@ -28,4 +27,5 @@ use declaration::Metric;
 use params::DetectorKind;
 pub use params::Params;
 pub use trace::DetectorTrace;
+pub use views::views;
 use world::FailureDetector;

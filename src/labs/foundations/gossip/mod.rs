@@ -16,8 +16,7 @@ mod random_tests;
 pub mod scene;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::LAB;
@@ -27,3 +26,4 @@ pub use params::Params;
 pub use protocol::Epidemic;
 use protocol::{NodeState, Round};
 pub use world::Gossip;
+pub use views::views;

@@ -22,8 +22,7 @@ pub mod scene;
 #[cfg(test)]
 mod tests;
 mod timestamps;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 use answers::GradedAnswer;
@@ -35,4 +34,5 @@ pub use edit::Position;
 use timestamps::ClockKind;
 pub use timestamps::Timestamps;
 pub use world::LogicalClocks;
+pub use views::views;
 use world::ProcessEvent;

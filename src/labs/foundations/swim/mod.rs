@@ -26,8 +26,8 @@ pub mod scene;
 mod story;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 
 pub use declaration::{LAB, Metric};
 pub use protocol::Swim;
+pub use views::views;

@@ -19,12 +19,12 @@ mod slow_call;
 mod stats;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::LAB;
 use declaration::Metric;
 pub use params::Params;
 pub use stats::Stats;
+pub use views::views;
 use world::Timeouts;

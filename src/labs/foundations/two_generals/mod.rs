@@ -19,9 +19,9 @@ mod random_tests;
 pub mod scene;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 
 pub use declaration::LAB;
 use declaration::Metric;
 pub use protocol::Generals;
+pub use views::views;

@@ -14,11 +14,11 @@ mod state;
 #[cfg(test)]
 mod tests;
 mod theory;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::LAB;
 use declaration::Metric;
 use params::Params;
 pub use world::Backpressure;
+pub use views::views;

@@ -13,9 +13,9 @@ mod sequence;
 mod setup;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::{LAB, Metric};
 pub use world::Caching;
+pub use views::views;

@@ -17,10 +17,10 @@ mod random_tests;
 pub mod scene;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::LAB;
 use declaration::Metric;
 pub use world::Capacity;
+pub use views::views;

@@ -13,10 +13,10 @@ pub mod scene;
 mod state;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::LAB;
 use declaration::Metric;
 pub use world::CircuitBreaker;
+pub use views::views;

@@ -13,10 +13,10 @@ pub mod scene;
 mod shutdown;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::{LAB, Metric};
 use params::Params;
 pub use world::Discovery;
+pub use views::views;

@@ -14,10 +14,10 @@ mod setup;
 mod state;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::{LAB, Metric};
 pub use loads::Loads;
 pub use world::HotShard;
+pub use views::views;

@@ -18,8 +18,7 @@ mod reconnect;
 pub mod scene;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::LAB;
@@ -27,4 +26,5 @@ use declaration::Metric;
 pub use heartbeats::HeartbeatGaps;
 pub use params::Params;
 pub use reconnect::ReconnectStorm;
+pub use views::views;
 use world::Presence;

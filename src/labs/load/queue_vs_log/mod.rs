@@ -15,8 +15,7 @@ pub mod scene;
 mod system;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::LAB;
@@ -24,3 +23,4 @@ use declaration::Metric;
 pub use params::Model;
 use params::Params;
 pub use world::QueueVsLog;
+pub use views::views;

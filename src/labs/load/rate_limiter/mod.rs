@@ -12,9 +12,9 @@ pub mod scene;
 mod state;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::{LAB, Metric};
 pub use world::RateLimiter;
+pub use views::views;

@@ -13,9 +13,9 @@ mod setup;
 mod state;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::{LAB, Metric};
 pub use world::RetryStorm;
+pub use views::views;

@@ -18,8 +18,7 @@ pub mod scene;
 pub mod telemetry;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::LAB;
@@ -27,3 +26,4 @@ use declaration::Metric;
 pub use incident::Incident;
 pub use telemetry::Telemetry;
 pub use world::Investigation;
+pub use views::views;

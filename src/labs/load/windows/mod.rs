@@ -20,8 +20,7 @@ pub mod scene;
 mod scores;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 mod world;
 
 pub use declaration::LAB;
@@ -30,3 +29,4 @@ pub use operator::Timing;
 use operator::{Disposition, Pane};
 use scores::{Score, Span};
 pub use world::Windows;
+pub use views::views;

@@ -19,9 +19,9 @@ mod report;
 pub mod scene;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 
 pub use declaration::LAB;
+pub use views::views;
 use declaration::Metric;
 use protocol::Payments;

@@ -17,10 +17,10 @@ pub mod scene;
 pub mod sql;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 pub mod world;
 
 pub use declaration::LAB;
 pub use params::Level;
 pub use world::Isolation;
+pub use views::views;

@@ -24,11 +24,11 @@ mod services;
 mod state;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 
 pub use declaration::LAB;
 use declaration::Metric;
 use params::{Params, order_number};
 pub use protocol::Outbox;
+pub use views::views;
 use state::{ORDERS, RELAY, SHIPPING};

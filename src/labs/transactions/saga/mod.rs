@@ -30,8 +30,7 @@ pub mod scene;
 mod service;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 
 pub use declaration::LAB;
 use declaration::Metric;
@@ -39,3 +38,4 @@ pub use message::Operation;
 pub use note::Note;
 pub use protocol::Saga;
 pub use service::RequestResult;
+pub use views::views;

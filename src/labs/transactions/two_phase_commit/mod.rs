@@ -26,11 +26,11 @@ pub mod scene;
 mod termination;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "views")]
-pub mod view;
+mod views;
 
 pub use declaration::LAB;
 use declaration::Metric;
 pub use node::{COORDINATOR, Decision, LockState, Message};
 use params::Params;
 pub use protocol::TwoPhaseCommit;
+pub use views::views;

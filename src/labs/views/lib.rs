@@ -1,0 +1,103 @@
+//! What a lab shows, as plain data and functions. The UI plays any lab through this interface.
+//!
+//! A lab's `views.rs` returns its [`Views`]: a scene first, and then whatever a scene can't show.
+//! Each [`View`] is a pure function of a [`Frame`]. `docs/scenes.md` is the guide.
+//!
+//! # Code map
+//!
+//! - `view.rs` builds a view, and `frame.rs` has what it's drawn from.
+//! - `table.rs`, `controls.rs`, and `editor.rs` describe what isn't a picture.
+//! - [`chart`] and [`space_time`] draw those pictures with the scenes' shapes.
+//! - `protocol` and [`service`] have the views that each engine's labs share.
+
+pub mod chart;
+mod controls;
+mod editor;
+mod frame;
+mod protocol;
+pub mod service;
+pub mod space_time;
+mod table;
+mod view;
+
+use std::sync::Arc;
+
+use hb_service_lab::{Recording, ServiceLab, ServiceWorld};
+use hb_sim::protocol::{Cluster, InspectorFields, Protocol};
+use hb_sim::{ActionTarget, Lab, Run, World};
+
+pub use controls::{Handle, Lookup, LookupField};
+pub use editor::Editor;
+pub use frame::{Activity, Context, Frame, Placement, Query};
+pub use table::Table;
+pub use view::{Body, View};
+
+/// Everything that the UI needs to play a lab.
+#[derive(Clone, Copy, Debug)]
+pub struct Playable {
+    /// Its declaration and its simulation.
+    pub lab: &'static Lab,
+    /// Returns its views.
+    pub views: fn() -> Views,
+}
+
+/// A link to another lab, at the end of the workbench's tasks.
+#[derive(Clone, Copy, Debug)]
+pub struct RelatedLab {
+    /// The start of a sentence that ends with the title.
+    pub lead: &'static str,
+    /// The other lab's ID.
+    pub id: &'static str,
+    /// The other lab's title.
+    pub title: &'static str,
+}
+
+/// A lab's views, and what applies whichever is shown.
+#[derive(Clone, Debug, Default)]
+#[must_use]
+pub struct Views {
+    /// The views, starting with the scene.
+    pub all: Vec<View>,
+    /// The fields of a selected node or message.
+    pub inspector: Option<Query<Option<InspectorFields>, ActionTarget>>,
+    /// A service lab's recordings, one for each design.
+    pub recordings: Option<Query<Arc<[Recording]>>>,
+    /// See [`Self::with_adjustment`].
+    pub adjustment: Option<Query<Option<Run>>>,
+    /// A lab to open next.
+    pub related: Option<RelatedLab>,
+    /// Whether figures play at a lesson's pace, for a lab that replays after every selection.
+    pub has_brief_figures: bool,
+}
+
+impl Views {
+    /// Lists a lab's views. The first must be its scene.
+    pub fn new(views: impl Into<Vec<View>>) -> Self {
+        Self { all: views.into(), ..Self::default() }
+    }
+
+    /// Like [`Self::new`], and adds a protocol's space-time diagram and its inspector.
+    pub fn for_protocol<P: Protocol>(views: impl Into<Vec<View>>) -> Self {
+        let inspect = |frame: &Frame<'_, Cluster<P>>, target| P::inspect(&frame.world(), target);
+        let mut views = Self { inspector: Some(Query::new(inspect)), ..Self::new(views) };
+        views.all.push(protocol::timeline::<P>());
+        views
+    }
+
+    /// Like [`Self::new`], and lets the reader open the run in the design sandbox.
+    pub fn for_service<L: ServiceLab>(views: impl Into<Vec<View>>) -> Self {
+        let read = |frame: &Frame<'_, ServiceWorld<L>>| frame.history.last().recordings().clone();
+        Self { recordings: Some(Query::of_frame(read)), ..Self::new(views) }
+    }
+
+    /// Lets the lab change the run on its own behalf, such as to extend it. Undo skips the change.
+    /// `adjust` runs on every frame, and must return `None` for a run that it has returned.
+    pub fn with_adjustment<W: World>(self, adjust: fn(&Frame<'_, W>) -> Option<Run>) -> Self {
+        Self { adjustment: Some(Query::of_frame(adjust)), ..self }
+    }
+
+    /// Returns the view with this ID, or else the scene.
+    pub fn find_or_first(&self, id: &str) -> Option<&View> {
+        self.all.iter().find(|view| view.id == id).or(self.all.first())
+    }
+}

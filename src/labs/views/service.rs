@@ -1,0 +1,1 @@
+//! The views that service labs share.
