@@ -25,7 +25,7 @@ fn lab_dir(lab: &Lab) -> PathBuf {
 }
 
 /// The folders of `src/`, lowest layer first.
-const LAYERS: [&str; 5] = ["core", "ui", "labs", "apps", "tools"];
+const LAYERS: [&str; 5] = ["core", "labs", "ui", "apps", "tools"];
 
 /// Returns the index in [`LAYERS`] of the crate in `dir`.
 fn layer_of(dir: &Path) -> usize {

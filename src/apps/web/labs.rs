@@ -1,12 +1,14 @@
 //! Entry point of the labs bundle, which hydrates the labs on a prerendered page.
 //!
 //! The page loads only the code that all labs share. Each lab's simulation and views are a separate
-//! chunk, fetched on first use. So are the workbench, lessons, the design editor, and the
+//! chunk, fetched on first use. So are the workbench, lessons, the editors, and the
 //! exercises. xtask splits the bundle at the split points defined here, and code shared between
-//! chunks goes in the main bundle, or in one of four files for groups of them.
+//! chunks goes in the main bundle, or in a file for a group of them.
 
 use hb_labs::each_lab;
-use hb_lab_runtime::runtime::{ChunkLoadError, ChunkLoaders, LabChunk, start};
+use hb_lab_runtime::runtime::{ChunkLoadError, ChunkLoaders, start};
+use hb_lab_editors::{OpenEditor, each_editor};
+use hb_lab_views::{Editor, Playable};
 
 /// Defines a split point for each lab, and a function that loads a lab by name.
 ///
@@ -19,7 +21,8 @@ macro_rules! split_labs {
             use hb_components::layout::shell::{WorkbenchRenderer, WORKBENCH};
             use hb_design_editor::mount::{self, ImportFn, ImportLoader};
             use hb_labs as labs;
-            use hb_lab_runtime::runtime::{ChunkLoadError, EditorChunk, ExerciseView, LabChunk};
+            use hb_lab_runtime::runtime::{ChunkLoadError, EditorChunk, ExerciseView};
+            use hb_lab_views::Playable;
             use leptos::prelude::{AnyView, provide_context};
             use leptos::wasm_split::wasm_split;
 
@@ -29,8 +32,8 @@ macro_rules! split_labs {
                 /// # Errors
                 /// Returns an error if the chunk fails to load.
                 #[wasm_split($lab, wasm_split_path = ::leptos::wasm_split, fallible)]
-                pub fn $lab() -> Result<LabChunk, ChunkLoadError> {
-                    Ok(LabChunk { lab: &labs::$lab::LAB, view: labs::$lab::view::view })
+                pub fn $lab() -> Result<Playable, ChunkLoadError> {
+                    Ok(Playable { lab: &labs::$lab::LAB, views: labs::$lab::views })
                 }
             )+
 
@@ -58,7 +61,10 @@ macro_rules! split_labs {
             /// Returns an error if the chunk fails to load.
             #[wasm_split(editor, wasm_split_path = ::leptos::wasm_split, fallible)]
             pub fn editor() -> Result<EditorChunk, ChunkLoadError> {
-                Ok(EditorChunk { view: editor_view, sandbox_url: mount::sandbox_url })
+                Ok(EditorChunk {
+                    view: editor_view,
+                    sandbox_url: |recording| mount::sandbox_url(&recording.setup.experiment()),
+                })
             }
 
             fn editor_view(start: &str) -> AnyView {
@@ -86,7 +92,7 @@ macro_rules! split_labs {
         }
 
         /// Loads the chunk for the lab with this ID, such as `clock-skew`.
-        async fn load_lab(lab: String) -> Result<LabChunk, ChunkLoadError> {
+        async fn load_lab(lab: String) -> Result<Playable, ChunkLoadError> {
             match lab.replace('-', "_").as_str() {
                 $(stringify!($lab) => split::$lab().await,)+
                 _ => Err(ChunkLoadError),
@@ -97,9 +103,30 @@ macro_rules! split_labs {
 
 each_lab!(split_labs);
 
+/// Like `split_labs`, for the labs' editors.
+macro_rules! split_editors {
+    ($($editor:ident => $module:ident,)+) => {
+        $(
+            #[leptos::wasm_split::wasm_split($module, wasm_split_path = ::leptos::wasm_split, fallible)]
+            fn $module() -> Result<OpenEditor, ChunkLoadError> {
+                Ok(hb_lab_editors::$module::open)
+            }
+        )+
+
+        async fn load_editor(editor: Editor) -> Result<OpenEditor, ChunkLoadError> {
+            match editor {
+                $(Editor::$editor => $module().await,)+
+            }
+        }
+    };
+}
+
+each_editor!(split_editors);
+
 fn main() {
     start(ChunkLoaders {
         lab: |lab| Box::pin(load_lab(lab)),
+        lab_editor: |editor| Box::pin(load_editor(editor)),
         workbench: || Box::pin(split::workbench()),
         lesson: || Box::pin(split::lesson()),
         editor: || Box::pin(split::editor()),

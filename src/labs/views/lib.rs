@@ -41,6 +41,16 @@ pub struct Playable {
     pub views: fn() -> Views,
 }
 
+impl Playable {
+    /// Returns the editor that draws the view with this ID, if it needs one.
+    pub fn editor_of(self, view: &str) -> Option<Editor> {
+        match (self.views)().find_or_first(view)?.body {
+            Body::Editor(editor) => Some(editor),
+            Body::Picture(_) | Body::Tables(_) => None,
+        }
+    }
+}
+
 /// A link to another lab, at the end of the workbench's tasks.
 #[derive(Clone, Copy, Debug)]
 pub struct RelatedLab {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use hb_components::diagrams::space_time::{Arrow, Diagram, Lane, Mark, SpaceTime, Span, SpanKind};
 use hb_components::player::announcer::Announcer;
-use hb_components::player::playback::{Playback, Player, Speed};
+use hb_components::player::playback::{Playback, Speed};
 use hb_components::player::playback_driver;
 use hb_components::player::player_bar::PlayerBar;
 use hb_components::reactive::shared::Shared;
@@ -103,7 +103,7 @@ pub fn view(counterexample: &Counterexample) -> AnyView {
 
     // A step has only numbers, text, and flags, so serializing it can't fail.
     let input = serde_json::to_string(&steps).unwrap_or_default();
-    let playback = Player::<Replay>::open("").playback;
+    let playback = Playback::new(&LAB, "");
     playback.load(Run::new(&LAB).with_recording(&input));
     playback.speed_override.set(Some(Speed::Brief));
     playback.seek_to_end();

@@ -2,9 +2,11 @@
 
 use leptos::prelude::*;
 
-use super::NAMES;
 #[cfg(feature = "ssr")]
-use super::VIEWS;
+use crate::editors::InitialEditor;
+use crate::lab;
+use hb_lab_views::Playable;
+use hb_labs::NAMES;
 use hb_components::layout::lesson::LessonRenderer;
 #[cfg(feature = "ssr")]
 use hb_components::layout::lesson::{self, InitialStep};
@@ -20,9 +22,6 @@ use hb_components::player::figure_config::Figure;
 #[cfg(feature = "ssr")]
 use hb_components::widgets::visualizations::VisualizationOnly;
 
-/// A function that renders a lab from its initial run and the caption under its title.
-pub type ViewFn = fn(&str, AnyView) -> AnyView;
-
 /// How a lab is presented on a page.
 #[derive(Clone, Debug)]
 pub enum Presentation {
@@ -36,8 +35,9 @@ pub enum Presentation {
 
 /// Renders a lab that starts with `run`, such as `scenario=fast-clock;seed=7`.
 #[must_use]
-pub fn view(render: ViewFn, run: &str, presentation: Presentation, caption: AnyView) -> AnyView {
+pub fn view(playable: Playable, run: &str, presentation: Presentation, caption: AnyView) -> AnyView {
     provide_context(LabExists(|id| NAMES.contains(&id)));
+    let render = Callback::new(move |run: String| lab::view(playable, &run, ().into_any()));
     provide_context(LabRenderer(render));
 
     match presentation {
@@ -48,18 +48,23 @@ pub fn view(render: ViewFn, run: &str, presentation: Presentation, caption: AnyV
         }
         Presentation::Lesson(lesson) => return lesson(run, LabRenderer(render)),
     }
-    render(run, caption)
+    lab::view(playable, run, caption)
 }
 
 /// Like [`view`], but looks up the lab by ID.
 #[cfg(feature = "ssr")]
 fn view_by_id(lab: &str, run: &str, presentation: Presentation, caption: AnyView) -> AnyView {
-    match VIEWS.iter().find(|(known, _)| known.id == lab) {
-        Some((_, render)) => view(*render, run, presentation, caption),
-        // Unreachable in practice, since the book's build rejects chapters that name an unknown
-        // lab.
-        None => ().into_any(),
+    // The book's build rejects content that names an unknown lab.
+    let Some(&playable) = hb_labs::PLAYABLE.iter().find(|playable| playable.lab.id == lab) else {
+        return ().into_any();
+    };
+
+    if let Presentation::Figure(figure) = &presentation
+        && let Some(editor) = playable.editor_of(&figure.visualization)
+    {
+        provide_context(InitialEditor(editor, hb_lab_editors::find(editor)));
     }
+    view(playable, run, presentation, caption)
 }
 
 /// Prerenders a figure in the initial state of its run. `page` is the containing page's path from

@@ -19,7 +19,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 
-use super::render::{CAPTION, Presentation, ViewFn, caption, view};
+use super::render::{CAPTION, Presentation, caption, view};
 use hb_components::dom::browser;
 use hb_components::hydrate::hydration::{
     DomChanged, HydrationMode, run_hydration, yield_to_browser,
@@ -35,26 +35,21 @@ use hb_components::site::lab_loader::{
 };
 use hb_components::site::release::{LoadFailure, diagnose_failure};
 use hb_components::site::{load_status, storage_notice};
-use hb_service_sim::Experiment;
-use hb_service_views::sandbox::SandboxLinker;
-use hb_sim::{Lab, link};
-
-/// A lab loaded from its chunk.
-#[derive(Clone, Copy, Debug)]
-pub struct LabChunk {
-    /// The lab's declaration and simulation.
-    pub lab: &'static Lab,
-    /// The function that renders the lab.
-    pub view: ViewFn,
-}
+use crate::editors::{EditorLoader, InitialEditor};
+use crate::sandbox::{ChosenDesign, SandboxLinker};
+use hb_components::player::figure_config::Figure;
+use hb_lab_editors::OpenEditor;
+use hb_lab_views::{Editor, Playable};
+use hb_service_lab::Recording;
+use hb_sim::link;
 
 /// The design editor, loaded from its chunk.
 #[derive(Clone, Copy, Debug)]
 pub struct EditorChunk {
     /// Renders the editor from the text that its page embeds.
     pub view: fn(&str) -> AnyView,
-    /// Returns the URL that opens an experiment in the sandbox, or a message for the reader.
-    pub sandbox_url: fn(&Experiment) -> Result<String, String>,
+    /// Returns the URL that opens a design in the sandbox, or a message for the reader.
+    pub sandbox_url: fn(&Recording) -> Result<String, String>,
 }
 
 /// Renders a coding exercise from the text that its page embeds.
@@ -63,7 +58,7 @@ pub type ExerciseView = fn(&str) -> AnyView;
 /// What a mount point shows.
 #[derive(Clone)]
 enum Content {
-    Lab(LabChunk, Presentation),
+    Lab(Playable, Presentation, Option<InitialEditor>),
     Editor(EditorChunk),
     Exercise(ExerciseView),
 }
@@ -85,7 +80,9 @@ pub type ChunkFuture<T> = Pin<Box<dyn Future<Output = Result<T, ChunkLoadError>>
 #[derive(Clone, Copy, Debug)]
 pub struct ChunkLoaders {
     /// Loads a lab by ID.
-    pub lab: fn(String) -> ChunkFuture<LabChunk>,
+    pub lab: fn(String) -> ChunkFuture<Playable>,
+    /// Loads one of a lab's editors.
+    pub lab_editor: fn(Editor) -> ChunkFuture<OpenEditor>,
     /// Loads the workbench that surrounds a full lab.
     pub workbench: fn() -> ChunkFuture<WorkbenchRenderer>,
     /// Loads the page that surrounds a lab in a lesson.
@@ -97,10 +94,12 @@ pub struct ChunkLoaders {
 }
 
 impl ChunkLoaders {
-    /// Loads the editor and returns the URL that opens `experiment`, or a message for the reader.
-    async fn sandbox_url(self, experiment: Experiment) -> Result<String, String> {
+    /// Loads the editor and returns the URL that opens a design, or a message for the reader.
+    async fn sandbox_url(self, (recordings, index): ChosenDesign) -> Result<String, String> {
+        // A new setting may have removed the chosen design.
+        let recording = recordings.get(index).or(recordings.first()).ok_or("This run has no design.")?;
         match (self.editor)().await {
-            Ok(editor) => (editor.sandbox_url)(&experiment),
+            Ok(editor) => (editor.sandbox_url)(recording),
             Err(ChunkLoadError) => Err(diagnose_failure().await.message().to_owned()),
         }
     }
@@ -118,16 +117,23 @@ impl ChunkLoaders {
         let lab = (self.lab)(id);
         // The attribute is trusted because the prerenderer wrote it.
         let figure = mount.get_attribute(FIGURE_ATTR);
-        match figure.and_then(|figure| serde_json::from_str(&figure).ok()) {
-            Some(figure) => Ok(Content::Lab(lab.await?, Presentation::Figure(figure))),
+        match figure.and_then(|figure| serde_json::from_str::<Figure>(&figure).ok()) {
+            Some(figure) => {
+let lab = lab.await?;
+let editor = match lab.editor_of(&figure.visualization) {
+Some(editor) => Some(InitialEditor(editor, (self.lab_editor)(editor).await?)),
+None => None,
+};
+Ok(Content::Lab(lab, Presentation::Figure(figure), editor))
+}
             None if mount.has_attribute(LESSON_ATTR) => {
                 let (lab, lesson) = try_join(lab, (self.lesson)()).await?;
-                Ok(Content::Lab(lab, Presentation::Lesson(lesson)))
+                Ok(Content::Lab(lab, Presentation::Lesson(lesson), None))
             }
             None => {
                 let (lab, workbench) = try_join(lab, (self.workbench)()).await?;
                 let tasks = EmbeddedTasks(attribute(mount, TASKS_ATTR));
-                Ok(Content::Lab(lab, Presentation::Workbench(workbench, tasks)))
+                Ok(Content::Lab(lab, Presentation::Workbench(workbench, tasks), None))
             }
         }
     }
@@ -273,12 +279,14 @@ impl Runtime {
         let app = move || match content {
             Content::Editor(editor) => (editor.view)(&run),
             Content::Exercise(view) => view(&run),
-            Content::Lab(chunk, presentation) => {
+            Content::Lab(lab, presentation, editor) => {
+if let Some(editor) = editor { provide_context(editor); }
+provide_context(EditorLoader::new(move |editor| Box::pin(async move { (loaders.lab_editor)(editor).await.ok() })));
                 provide_context(requested);
-                provide_context(SandboxLinker::new(move |experiment| {
-                    Box::pin(loaders.sandbox_url(experiment))
+                provide_context(SandboxLinker::new(move |design| {
+                    Box::pin(loaders.sandbox_url(design))
                 }));
-                view(chunk.view, &run, presentation, caption(caption_html))
+                view(lab, &run, presentation, caption(caption_html))
             }
         };
 
@@ -355,7 +363,7 @@ impl Runtime {
     fn answer_prediction(&self, mount: HtmlElement) {
         let chunk = (self.loaders.lab)(attribute(&mount, LAB_ATTR));
         spawn_local(async move {
-            if let Ok(LabChunk { lab, .. }) = chunk.await {
+            if let Ok(Playable { lab, .. }) = chunk.await {
                 let run = link::decode(lab, &attribute(&mount, INITIAL_RUN_ATTR)).run;
                 let value = lab.engine.metric(&run, &attribute(&mount, METRIC_ATTR));
                 let text = value.map_or_else(String::new, |value| value.to_string());

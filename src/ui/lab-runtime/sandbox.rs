@@ -1,30 +1,31 @@
 //! Opens a lab's current design, traffic, and faults in the design sandbox.
 
+use std::sync::Arc;
+
 use futures::future::LocalBoxFuture;
 use hb_components::hydrate::control_group::ControlGroup;
-use hb_components::layout::shell::GuideFooter;
-use hb_service_sim::Experiment;
+use hb_components::reactive::shared::Shared;
+use hb_service_lab::Recording;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-use super::Source;
+use crate::controls::menu;
 
-/// Browser-only context that returns an experiment's sandbox URL, or a message for the reader. It
+/// A lab's recordings, and the position of the one to open.
+pub type ChosenDesign = (Shared<Arc<[Recording]>>, usize);
+
+/// Browser-only context that returns a design's sandbox URL, or a message for the reader. It
 /// loads the editor's chunk when called, so that labs don't include the link encoder.
-pub type SandboxLinker = Callback<Experiment, LocalBoxFuture<'static, Result<String, String>>>;
-
-/// Adds the button to the workbench.
-pub(super) fn offer(source: Source) {
-    let linker = use_context();
-    provide_context(GuideFooter(Callback::new(move |()| controls(source, linker))));
-}
+pub type SandboxLinker = Callback<ChosenDesign, LocalBoxFuture<'static, Result<String, String>>>;
 
 /// Renders the button, its status line, and a menu of the designs if there are several.
-fn controls(source: Source, linker: Option<SandboxLinker>) -> AnyView {
+pub fn controls(recordings: Memo<Shared<Arc<[Recording]>>>) -> AnyView {
+    let linker = use_context::<SandboxLinker>();
+    let design = RwSignal::new(0);
     let status = RwSignal::new(String::new());
     let open = move |_| {
         let Some(linker) = linker else { return };
-        let url = linker.run(source.with_recording(|recording| recording.setup.experiment()));
+        let url = linker.run((recordings.get_untracked(), design.get_untracked()));
         status.set("Loading the design sandbox…".to_owned());
 
         spawn_local(async move {
@@ -44,8 +45,15 @@ fn controls(source: Source, linker: Option<SandboxLinker>) -> AnyView {
         });
     };
 
-    let labels = source.labels();
-    let menu = move || design_menu(labels.get(), source.design);
+    let labels = Memo::new(move |_| {
+        Vec::from_iter(recordings.read().iter().map(|recording| recording.setup.label.clone()))
+    });
+    let choose = Callback::new(move |index| design.set(index));
+    let designs = move || {
+        view! { <label>"Design to open " {menu("sandbox-design", labels, design.into(), choose)}</label> }
+    };
+    let menu = move || (labels.get().len() > 1).then(designs);
+
     view! {
         <ControlGroup class="lab-sandbox" label="Design sandbox">
             {menu}
@@ -56,31 +64,6 @@ fn controls(source: Source, linker: Option<SandboxLinker>) -> AnyView {
         </ControlGroup>
     }
     .into_any()
-}
-
-/// Renders a menu that sets `design` to the index of a label, unless there is no choice.
-fn design_menu(labels: Vec<String>, design: RwSignal<usize>) -> Option<impl IntoView> {
-    let options = labels.into_iter().enumerate().map(move |(index, label)| {
-        let is_selected = move || design.get() == index;
-        view! {
-            <option value=index prop:selected=is_selected>
-                {label}
-            </option>
-        }
-    });
-    let select = move |event| {
-        if let Ok(index) = event_target_value(&event).parse() {
-            design.set(index);
-        }
-    };
-
-    (options.len() > 1).then(|| {
-        view! {
-            <select aria-label="Design to open" on:change=select>
-                {options.collect_view()}
-            </select>
-        }
-    })
 }
 
 fn navigate(url: &str) {

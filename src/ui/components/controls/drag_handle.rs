@@ -7,8 +7,6 @@ use leptos::svg;
 use wasm_bindgen::JsCast;
 
 use crate::dom::browser;
-use crate::player::playback::Playback;
-use hb_sim::{Micros, Parameter};
 
 /// The number of steps that Page Up and Page Down move.
 const PAGE_STEPS: i64 = 10;
@@ -71,43 +69,6 @@ struct DragStart {
     /// The pointer's x coordinate, in SVG units.
     x: f64,
     value: i64,
-}
-
-/// A [`DragSlider`] that sets a parameter. Its children draw it, centered on the origin.
-#[component]
-pub fn DragHandle(
-    /// The playback state.
-    playback: Playback,
-    /// The parameter to set.
-    #[prop(into)]
-    parameter: &'static Parameter,
-    /// The handle's accessible name.
-    label: &'static str,
-    /// The mapping from drag distance to value.
-    #[prop(into)]
-    drag_range: Signal<DragRange>,
-    /// The handle's x and y coordinates in the drawing.
-    #[prop(into)]
-    at: Signal<(f64, f64)>,
-    /// The handle's shapes.
-    children: Children,
-) -> impl IntoView {
-    let value = Signal::derive(move || playback.value(parameter));
-    let value_text =
-        Signal::derive(move || parameter.display(drag_range.get().clamp_value(value.get())));
-    let on_change = Callback::new(move |(value, _): (i64, bool)| {
-        playback.playing.set(false);
-        playback.set(parameter, value);
-        // Jump to the end to show the result of the change.
-        playback.seek(Micros::END);
-        true
-    });
-
-    view! {
-        <DragSlider id=parameter.id label value value_text on_change drag_range at>
-            {children()}
-        </DragSlider>
-    }
 }
 
 /// A draggable handle for any value. Its children draw it, centered on the origin.

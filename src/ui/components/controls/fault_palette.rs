@@ -124,7 +124,7 @@ mod tests {
     #[test]
     fn renders_fault_buttons_and_target_pickers() {
         let html = Owner::new().with(|| {
-            let playback = Player::<Cluster<Greeting>>::open("do=5ms:greet:n1;at=5ms").playback;
+            let playback = Playback::new(&LAB, "do=5ms:greet:n1;at=5ms");
             let targets = Targets::new(playback);
             targets.wants_messages.set(true);
             view! { <FaultGroups playback targets /> }.to_html()

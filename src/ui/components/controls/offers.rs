@@ -28,6 +28,11 @@ impl Playback {
                     return;
                 }
             }
+            OfferEffect::Show(run) => {
+                self.playing.set(false);
+                self.edit(run.as_ref().clone(), false);
+                return self.seek(run.cursor);
+            }
             OfferEffect::Rerun(run) => {
                 self.edit(run.as_ref().clone(), false);
                 self.seek(Micros::ZERO);
@@ -56,6 +61,11 @@ pub fn NextSteps(
         playback.offers(at, ActionTarget::World)
     });
 
+    offer_buttons(playback, offers, "lab-next-steps")
+}
+
+/// Renders a button for each offer. A button keeps its element, and the focus, as offers change.
+pub fn offer_buttons(playback: Playback, offers: Memo<Vec<Offer>>, class: &'static str) -> AnyView {
     let button = move |index: usize| {
         let offer = move || offers.read().get(index).cloned();
         let accept = move |_| {
@@ -76,8 +86,9 @@ pub fn NextSteps(
     };
 
     view! {
-        <ControlGroup class="lab-next-steps" label="Actions">
+        <ControlGroup class label="Actions">
             <For each=move || 0..offers.read().len() key=|index| *index children=button />
         </ControlGroup>
     }
+    .into_any()
 }

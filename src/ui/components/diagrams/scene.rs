@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use hb_diagram::Element;
 use hb_diagram::scene::{Canvas, Scene, Stat, Target};
-use hb_sim::{ActionTarget, History, Micros, World};
+use hb_sim::ActionTarget;
 use leptos::ev;
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -15,102 +15,49 @@ use leptos::prelude::*;
 use crate::dom::browser;
 use crate::dom::measure::on_resize;
 use crate::draw::shape::{Shape, html};
-use crate::player::figure_config::Figure;
-use crate::player::playback::{ComparisonRun, Playback, Player};
 use crate::reactive::shared::Shared;
-use crate::widgets::visualizations::Visualization;
 
 /// The attribute of a target's element that holds its key.
 const TARGET_ATTRIBUTE: &str = "data-target";
 
-/// Draws a run at one time.
-pub type DrawFn<W> = fn(&History<W>, Micros, Canvas) -> Scene;
-/// Returns up to four measurements of a run at one time.
-pub type StatsFn<W> = fn(&History<W>, Micros) -> Vec<Stat>;
-
-/// Creates a lab's first visualization, with the ID `scene`, from two pure functions.
-pub fn visualization<W: World>(
-    player: Player<W>,
-    name: &'static str,
-    draw: DrawFn<W>,
-    stats: StatsFn<W>,
-) -> Visualization {
-    let Player { playback, history } = player;
-    let render = move || {
-        let draw = Callback::new(move |canvas| draw(&history.get(), playback.at(), canvas));
-        let stats = Memo::new(move |_| stats(&history.get(), playback.at()));
-        scene_view(playback, draw, stats)
-    };
-    Visualization::new("scene", name, render).with_nodes().unmount_when_hidden()
-}
-
-/// The part of [`visualization`] that doesn't depend on the world, so that it compiles once.
-fn scene_view(
-    playback: Playback,
-    draw: Callback<Canvas, Scene>,
-    stats: Memo<Vec<Stat>>,
-) -> AnyView {
-    view! { <SceneView playback draw stats /> }.into_any()
-}
-
-/// What selecting a [`Target`] does at once, instead of opening the menu of its actions.
+/// What selecting a [`Target`] does.
 #[derive(Clone, Copy, Debug)]
 pub struct Binding {
-    /// The words before a target's name in its label, such as “Crash or restore.” They may be empty.
-    pub verb: &'static str,
-    /// Returns whether something can be selected. It runs for each target of each frame.
-    pub accepts: Callback<ActionTarget, bool>,
+    /// Returns what kind of button a target is, or `None` if it's inert. It runs for each target of
+    /// each frame.
+    pub role: Callback<ActionTarget, Option<Role>>,
     /// Acts on what the reader selected.
     pub select: Callback<ActionTarget>,
 }
 
-impl Binding {
-    /// Returns this binding in a lesson or a figure. The workbench keeps its menu.
-    #[must_use]
-    pub fn outside_workbench(self) -> Option<Self> {
-        use_context::<Figure>().map(|_| self)
-    }
-
-    /// Returns the binding that sets the run's selection, if anything follows that selection: the
-    /// workbench's menu, or the action that a figure or a lesson's step names.
-    fn to_selection(playback: Playback) -> Option<Self> {
-        let select = Callback::new(move |subject| playback.toggle_selection(subject));
-        if use_context::<ComparisonRun>().is_some() {
-            return None;
-        }
-        let Some(figure) = use_context::<Figure>() else {
-            return Some(Self { verb: "", accepts: Callback::new(|_| true), select });
-        };
-
-        let verb = playback.lab.action(&figure.click_action)?.label;
-        let accepts = Callback::new(|subject| matches!(subject, ActionTarget::Node(_)));
-        Some(Self { verb, accepts, select })
-    }
+/// What kind of button a [`Target`] is.
+#[derive(Clone, Copy, Debug)]
+pub enum Role {
+    /// It acts at once. These words go before its name, as in “Crash or restore Replica A.”
+    Command(&'static str),
+    /// It opens its menu.
+    Toggle {
+        /// Whether it's the current selection.
+        is_selected: bool,
+    },
 }
 
 /// A scene that follows a run.
 #[component]
 pub fn SceneView(
-    /// The playback state.
-    playback: Playback,
     /// Draws the current frame. It runs again when a signal that it reads changes.
     draw: Callback<Canvas, Scene>,
     /// Up to four measurements.
-    #[prop(into)]
+    #[prop(optional, into)]
     stats: Signal<Vec<Stat>>,
-    /// What selecting a target does, if not the usual.
+    /// What selecting a target does. Without it, nothing can be selected.
     #[prop(optional_no_strip)]
     binding: Option<Binding>,
     /// Renders drag handles on top of the scene, in its coordinates.
-    #[prop(optional)]
+    #[prop(optional_no_strip)]
     handles: Option<Callback<Canvas, AnyView>>,
 ) -> impl IntoView {
-    let has_menu = use_context::<Figure>().is_none();
-    let binding = binding.or_else(|| Binding::to_selection(playback));
-
-    let index = Callback::new(move |canvas| {
-        IndexedScene::new(draw.run(canvas), binding, has_menu.then(|| playback.selection.get()))
-    });
+    let index = Callback::new(move |canvas| IndexedScene::new(draw.run(canvas), binding));
 
     view! {
         <div class="scene">
@@ -141,9 +88,8 @@ struct IndexedScene {
 }
 
 impl IndexedScene {
-    /// Indexes a scene's parts, and the targets that `binding` accepts. `selection` is what is
-    /// selected, if a target stays selected.
-    fn new(scene: Scene, binding: Option<Binding>, selection: Option<ActionTarget>) -> Self {
+    /// Indexes a scene's parts, and the targets that `binding` accepts.
+    fn new(scene: Scene, binding: Option<Binding>) -> Self {
         let mut indexed = Self {
             description: scene.description().to_owned(),
             has_callout: scene.callout().is_some(),
@@ -152,9 +98,9 @@ impl IndexedScene {
             elements: BTreeMap::new(),
         };
 
-        if let Some(Binding { verb, accepts, .. }) = binding {
-            for target in scene.targets().iter().filter(|target| accepts.run(target.subject)) {
-                indexed.add_target(target.clone(), verb, selection);
+        for target in scene.targets() {
+            if let Some(role) = binding.and_then(|binding| binding.role.run(target.subject)) {
+                indexed.add_target(target.clone(), role);
             }
         }
         for (key, element) in scene.into_elements() {
@@ -164,16 +110,18 @@ impl IndexedScene {
         indexed
     }
 
-    fn add_target(&mut self, mut target: Target, verb: &str, selection: Option<ActionTarget>) {
+    fn add_target(&mut self, mut target: Target, role: Role) {
         let subject = target.subject;
         let copies = self.targets.iter().filter(|(_, other)| *other == subject).count();
         let key = format!("{subject:?} {copies}");
 
-        target.name = format!("{verb} {}", target.name).trim_start().to_owned();
+        if let Role::Command(verb) = role {
+ target.name = format!("{verb} {}", target.name);
+}
         let mut element = target.element();
         element.attributes.push((TARGET_ATTRIBUTE, key.clone()));
-        if let Some(selection) = selection {
-            element.attributes.push(("aria-pressed", (selection == subject).to_string()));
+        if let Role::Toggle { is_selected } = role {
+            element.attributes.push(("aria-pressed", is_selected.to_string()));
         }
 
         self.targets.push((key.clone(), subject));

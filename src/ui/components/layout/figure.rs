@@ -3,6 +3,7 @@
 
 use leptos::prelude::*;
 
+use super::shell::ExtraControls;
 use crate::controls::parameters::MainControls;
 use crate::dom::measure::sync_intrinsic_height;
 use crate::dom::menus;
@@ -14,7 +15,7 @@ use crate::player::playback::Playback;
 use crate::player::playback_driver;
 use crate::player::player_bar::SimplePlayer;
 use crate::site::run_url::workbench_url;
-use crate::widgets::outcome::{OutcomeLine, is_long, with_nbsp};
+use crate::widgets::outcome::OutcomeLine;
 use crate::widgets::visualizations::{Visualization, find_or_first};
 use hb_sim::lesson::FigureGoal;
 use hb_sim::{ActionTarget, Micros, Run, link};
@@ -45,7 +46,6 @@ pub fn view(
 
     let visualization = find_or_first(visualizations, &figure.visualization);
     let name = visualization.map(|visualization| visualization.id);
-    let outcome = outcome(playback, visualization);
     let visualization = visualization.cloned();
 
     let controls = if figure.controls.is_empty() {
@@ -91,10 +91,13 @@ pub fn view(
                     {visualization.as_ref().map(Visualization::draw)}
                 </HydrationBoundary>
             </div>
-            <HydrationBoundary>{outcome}</HydrationBoundary>
+            <HydrationBoundary>
+                <OutcomeLine playback />
+            </HydrationBoundary>
             {player}
             <HydrationBoundary>
                 <MainControls playback ids=controls />
+                {use_context().map(|ExtraControls(render)| render.run(()))}
             </HydrationBoundary>
             {goal}
             <HydrationBoundary>
@@ -118,21 +121,6 @@ fn goal_status(playback: Playback, goal: FigureGoal) -> AnyView {
     view! {
         <p class="figure-goal" role="status">
             {text}
-        </p>
-    }
-    .into_any()
-}
-
-/// Renders the visualization's own summary, or else the run's.
-pub(super) fn outcome(playback: Playback, visualization: Option<&Visualization>) -> AnyView {
-    let Some(summary) = visualization.and_then(Visualization::summary) else {
-        return view! { <OutcomeLine playback /> }.into_any();
-    };
-
-    let is_long = is_long(move || summary.with(|text| text.chars().count()));
-    view! {
-        <p class="lab-outcome" class:is-long=move || is_long.get() aria-live="polite">
-            {move || with_nbsp(summary.get())}
         </p>
     }
     .into_any()

@@ -71,7 +71,7 @@ pub fn is_in_lesson() -> bool {
 #[derive(Clone, Copy, Debug)]
 pub struct GuideFooter(pub Callback<(), AnyView>);
 
-/// Context: a lab's own controls, which follow those of a lesson's step or the workbench.
+/// Context: the selected view's own controls, which follow the lab's main ones.
 #[derive(Clone, Copy, Debug)]
 pub struct ExtraControls(pub Callback<(), AnyView>);
 

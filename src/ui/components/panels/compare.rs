@@ -15,7 +15,7 @@ use hb_sim::{Divergence, InvariantStatus, Lab, Micros, Parameter, Run, Verdict};
 /// Context that renders the lab a second time. Under a [`ComparisonRun`], views show the second
 /// run, and the shell renders only the visualization.
 #[derive(Clone, Copy, Debug)]
-pub struct LabRenderer(pub fn(&str, AnyView) -> AnyView);
+pub struct LabRenderer(pub Callback<String, AnyView>);
 
 /// The number of recent events listed for each run.
 const MAX_LISTED_EVENTS: usize = 60;
@@ -256,7 +256,7 @@ fn SecondRun(
     };
 
     let second = renderer.map(|LabRenderer(draw)| {
-        view! { <Provider value=ComparisonRun(other)>{draw("", ().into_any())}</Provider> }
+        view! { <Provider value=ComparisonRun(other)>{draw.run(String::new())}</Provider> }
     });
 
     view! {

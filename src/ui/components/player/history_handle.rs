@@ -9,7 +9,8 @@ use hb_sim::{
 /// A type-erased handle to a `History<W>`.
 #[derive(Clone, Debug)]
 pub struct HistoryHandle {
-    pub(crate) inner: Arc<dyn DynHistory>,
+    /// The history itself.
+    pub inner: Arc<dyn DynHistory>,
     /// The end time of the run.
     pub end: Micros,
     /// The verdict for each of the world's invariants.

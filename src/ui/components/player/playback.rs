@@ -1,7 +1,7 @@
 //! Playback state for a run: the run itself, the cursor, and the operations on both.
 //!
-//! [`Player`] is generic over the world. [`Playback`] is its type-erased counterpart, so the UI
-//! around a lab's visualization is compiled once for all labs.
+//! [`Playback`] knows no particular world, so the UI is compiled once for all labs. An editor wraps
+//! it in a [`Player`] to read its own lab's history.
 
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ use crate::reactive::shared::Shared;
 use hb_sim::action_text;
 use hb_sim::protocol::faults;
 use hb_sim::{
-    Action, ActionKind, ActionTarget, Decoded, History, Lab, Micros, ParamKey, ParamValue,
+    Action, ActionKind, ActionTarget, Decoded, DynHistory, History, Lab, Micros, ParamKey, ParamValue,
     Parameter, Run, Slices, World, link,
 };
 
@@ -41,76 +41,9 @@ impl<W: World> Clone for Player<W> {
 impl<W: World> Copy for Player<W> {}
 
 impl<W: World> Player<W> {
-    /// Opens the lab with a run in link syntax, such as `scenario=fast-clock`.
-    ///
-    /// An empty string opens the same run as the lab's own page. Figures always specify a run.
+    /// Gives an editor typed access to a run, which must be one of `W`'s.
     #[must_use]
-    pub fn open(run: &str) -> Self {
-        if let Some(ComparisonRun(playback)) = use_context::<ComparisonRun>() {
-            return Self::for_comparison(playback);
-        }
-
-        let run = match run {
-            "" if use_context::<Figure>().is_none() => Run::initial(W::lab()),
-            run => link::decode(W::lab(), run).run,
-        };
-        let spec = RwSignal::new(run.clone());
-
-        // A world that `prepare` has started ahead of time, and the run that it belongs to.
-        let started = StoredValue::new(None::<(Run, W)>);
-        let history = Memo::new(move |_| {
-            let run = spec.read();
-            let prepared = started.write_value().take();
-            Shared::new(match prepared {
-                Some((prepared_run, world)) if prepared_run == *run => {
-                    History::simulate_from(world, &run)
-                }
-                _ => History::simulate(&run),
-            })
-        });
-        let prepare = move |run: Run| -> Option<Slices<()>> {
-            let mut slices = W::start_in_slices(&run.config, run.seed, &run.actions)?;
-            Some(Box::new(move || {
-                let world = slices()?;
-                started.set_value(Some((run.clone(), world)));
-                Some(())
-            }))
-        };
-
-        let history_handle =
-            Memo::new(move |_| Shared::new(HistoryHandle::new(history.get().arc())));
-        let cursor = Cursor::new(run.cursor, history_handle);
-        let initial_run = RwSignal::new(run);
-
-        Self {
-            playback: Playback {
-                lab: W::lab(),
-                id_prefix: StoredValue::new(id_prefix_for(W::lab())),
-                cursor,
-                initial_run,
-                spec,
-                prepare: StoredValue::new(Box::new(prepare)),
-                undo_stack: RwSignal::new(Vec::new()),
-                history_handle,
-                playing: RwSignal::new(false),
-                speed_override: RwSignal::new(None),
-                default_speed: default_speed(W::lab(), initial_run, history_handle),
-                notices: RwSignal::new(Vec::new()),
-                note: RwSignal::new(String::new()),
-                visualization: RwSignal::new(String::new()),
-                compare: RwSignal::new(String::new()),
-                announcement: RwSignal::default(),
-                selection: RwSignal::new(ActionTarget::World),
-                watch_time: RwSignal::new(None),
-                last_set: RwSignal::new(None),
-                is_comparison: false,
-            },
-            history,
-        }
-    }
-
-    /// Creates the player for the second run of a comparison, reusing its existing history.
-    fn for_comparison(playback: Playback) -> Self {
+    pub fn new(playback: Playback) -> Self {
         let history = Memo::new(move |_| {
             let erased =
                 playback.history_handle.with(|history_handle| Arc::clone(&history_handle.inner));
@@ -201,6 +134,62 @@ type Prepare = Box<dyn Fn(Run) -> Option<Slices<()>> + Send + Sync>;
 pub struct ComparisonRun(pub Playback);
 
 impl Playback {
+    /// Opens a lab with a run in link syntax, such as `scenario=fast-clock`.
+    ///
+    /// An empty string opens the same run as the lab's own page. Figures always specify a run.
+    #[must_use]
+    pub fn new(lab: &'static Lab, run: &str) -> Self {
+        let run = match run {
+            "" if use_context::<Figure>().is_none() => Run::initial(lab),
+            run => link::decode(lab, run).run,
+        };
+        let spec = RwSignal::new(run.clone());
+
+        // A history that `prepare` has simulated ahead of time, and the run that it belongs to.
+        let prepared = StoredValue::new(None::<(Run, Arc<dyn DynHistory>)>);
+        let history_handle = Memo::new(move |_| {
+            let run = spec.read();
+            let history = match prepared.write_value().take() {
+                Some((prepared_run, history)) if prepared_run == *run => history,
+                _ => (lab.engine.history)(&run),
+            };
+            Shared::new(HistoryHandle::new(history))
+        });
+        let prepare = move |run: Run| -> Option<Slices<()>> {
+            let mut slices = (lab.engine.history_in_slices)(&run)?;
+            Some(Box::new(move || {
+                let history = slices()?;
+                prepared.set_value(Some((run.clone(), history)));
+                Some(())
+            }))
+        };
+
+        let cursor = Cursor::new(run.cursor, history_handle);
+        let initial_run = RwSignal::new(run);
+        Self {
+                lab,
+                id_prefix: StoredValue::new(id_prefix_for(lab)),
+                cursor,
+                initial_run,
+                spec,
+                prepare: StoredValue::new(Box::new(prepare)),
+                undo_stack: RwSignal::new(Vec::new()),
+                history_handle,
+                playing: RwSignal::new(false),
+                speed_override: RwSignal::new(None),
+                default_speed: default_speed(lab, initial_run, history_handle),
+                notices: RwSignal::new(Vec::new()),
+                note: RwSignal::new(String::new()),
+                visualization: RwSignal::new(String::new()),
+                compare: RwSignal::new(String::new()),
+                announcement: RwSignal::default(),
+                selection: RwSignal::new(ActionTarget::World),
+                watch_time: RwSignal::new(None),
+                last_set: RwSignal::new(None),
+                is_comparison: false,
+        }
+    }
+
     /// Creates a second run that shares this one's cursor and controls. It is derived by applying
     /// `transform` to this run whenever the seed, parameters, or actions change.
     #[must_use]
@@ -478,10 +467,9 @@ impl Playback {
         self.prepare.with_value(|prepare| prepare(run))
     }
 
-    /// Sets a parameter on the lab's behalf, so that “Undo” still reverts the user's last change.
-    pub fn set_without_undo<K: ParamKey>(&self, key: K, value: K::Value) {
-        let spec = self.spec.get_untracked();
-        self.spec.set(spec.with_effective(&key, value.into_raw()));
+    /// Changes the run on the lab's behalf, so that “Undo” still reverts the user's last change.
+    pub fn edit_without_undo(&self, run: Run) {
+        self.spec.set(run);
     }
 
     /// Sets the random seed.

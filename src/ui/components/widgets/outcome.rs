@@ -75,7 +75,7 @@ pub fn OutcomeLine(
 
 /// Returns whether a figure's text needs smaller type to avoid moving the visualization above it.
 /// The result latches, so the size doesn't flicker while a slider is dragged.
-pub(crate) fn is_long(char_count: impl Fn() -> usize + Send + Sync + 'static) -> Memo<bool> {
+fn is_long(char_count: impl Fn() -> usize + Send + Sync + 'static) -> Memo<bool> {
     Memo::new(move |was_long| was_long == Some(&true) || char_count() > MAX_SHORT_CHARS)
 }
 

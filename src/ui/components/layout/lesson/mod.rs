@@ -143,7 +143,7 @@ fn step_view(place: Place, index: usize, LabRenderer(render): LabRenderer) -> Op
     provide_context(StepRenderer(Callback::new(move |(playback, visualizations): (_, Vec<_>)| {
         view::step(&place, index, &step, answer, playback, &visualizations)
     })));
-    Some(render(&run, ().into_any()))
+    Some(render.run(run))
 }
 
 /// Lets the arrow keys, or a presenter's remote, go through the pauses and the steps.

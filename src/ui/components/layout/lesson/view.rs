@@ -20,6 +20,7 @@ use crate::site::full_screen::FullScreenButton;
 use crate::site::next_activity::{NextActivity, NextLink};
 use crate::site::run_url::{lesson_url, workbench_url};
 use crate::widgets::outcome::with_nbsp;
+use crate::widgets::outcome::OutcomeLine;
 use crate::widgets::visualizations::{Visualization, find_or_first};
 use hb_sim::lesson::{Answer, Lesson, Step};
 use hb_sim::link;
@@ -66,7 +67,7 @@ pub(super) fn step(
     let view_id = visualization.as_ref().map_or("", |visualization| visualization.id);
     // A step that is only watched has its own narration, and the lab's could give an answer away.
     let has_summary = step.is_hands_on() && !step.hide_summary;
-    let outcome = has_summary.then(|| figure::outcome(playback, visualization.as_ref()));
+    let outcome = has_summary.then(|| view! { <OutcomeLine playback /> });
 
     let header = header(place, playback, view_id);
     let heading = step.title.clone();

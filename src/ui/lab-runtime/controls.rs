@@ -1,0 +1,125 @@
+//! Renders a view's own controls: its buttons, its menu, and its text field.
+
+use hb_components::controls::offers::offer_buttons;
+use hb_components::dom::browser;
+use hb_components::hydrate::control_group::ControlGroup;
+use hb_lab_views::{Lookup, LookupField, Placement, Query, View};
+use hb_sim::Offer;
+use leptos::prelude::*;
+
+use crate::lab::LabState;
+
+/// How much of a lookup one frame shows. At 60 frames per second, it takes half a second.
+const PROGRESS_PER_FRAME: f64 = 1.0 / 30.0;
+
+/// Renders whichever controls the view has.
+pub fn view(state: LabState, view: &View) -> AnyView {
+    let buttons = view.buttons.clone().map(|offers| buttons(state, offers));
+    let menu = view.options.clone().map(|(label, items)| options(state, view.id, label, items));
+    let field = view.lookup.clone().map(|field| lookup(state, field));
+    (buttons, menu, field).into_any()
+}
+
+fn buttons(state: LabState, offers: Query<Vec<Offer>>) -> AnyView {
+    let offers = Memo::new(move |_| offers.get(&state.context.get()).unwrap_or_default());
+    let has_offers = Memo::new(move |_| !offers.read().is_empty());
+    let class = match state.placement {
+        Placement::Lesson => "lab-view-buttons lesson-actions",
+        _ => "lab-view-buttons lab-next-steps",
+    };
+    (move || has_offers.get().then(|| offer_buttons(state.playback, offers, class))).into_any()
+}
+
+fn options(state: LabState, view_id: &'static str, label: &'static str, items: Query<Vec<String>>) -> AnyView {
+    let items = Memo::new(move |_| items.get(&state.context.get()).unwrap_or_default());
+    let has_choice = Memo::new(move |_| items.read().len() > 1);
+    let selected = Memo::new(move |_| state.context.read().option);
+    let choose = Callback::new(move |index| state.input.option.set((view_id, index)));
+
+    let group = move || {
+        view! {
+            <ControlGroup class="lab-view-field" label="View options">
+                <label>{label} {menu("view-option", items, selected.into(), choose)}</label>
+            </ControlGroup>
+        }
+    };
+    (move || has_choice.get().then(group)).into_any()
+}
+
+/// Renders a menu that chooses the position of one of `items`.
+pub fn menu(
+    id: &'static str,
+    items: Memo<Vec<String>>,
+    selected: Signal<usize>,
+    choose: Callback<usize>,
+) -> AnyView {
+    let item = move |(index, text): (usize, String)| {
+        view! {
+            <option value=index prop:selected=move || selected.get() == index>
+                {text}
+            </option>
+        }
+    };
+    let on_change = move |event| {
+        if let Ok(index) = event_target_value(&event).parse() {
+            choose.run(index);
+        }
+    };
+
+    view! {
+        <select data-set=id on:change=on_change>
+            {move || items.get().into_iter().enumerate().map(item).collect_view()}
+        </select>
+    }
+    .into_any()
+}
+
+fn lookup(state: LabState, field: Query<Option<LookupField>>) -> AnyView {
+    let field = Memo::new(move |_| field.get(&state.context.get()).flatten());
+    let wording = Memo::new(move |_| field.get().map(|field| (field.label, field.placeholder)));
+
+    let lookup = state.input.lookup;
+    let on_input = move |event: leptos::ev::Event| {
+        let text = event_target_value(&event).trim().to_owned();
+        let progress = if browser::prefers_reduced_motion() { 1.0 } else { 0.0 };
+        lookup.set((!text.is_empty()).then(|| Lookup { text: text.clone(), progress }));
+        animate(lookup, text);
+    };
+
+    let group = move |(label, placeholder): (&'static str, &'static str)| {
+        view! {
+            <ControlGroup class="lab-view-field" label="Lookup">
+                <label>
+                    {label}
+                    <input
+                        type="text"
+                        data-set="lookup"
+                        value=lookup.get_untracked().map(|lookup| lookup.text)
+                        placeholder=placeholder
+                        autocapitalize="none"
+                        autocomplete="off"
+                        spellcheck="false"
+                        on:input=on_input
+                    />
+                </label>
+                // A lesson's picture shows the whole result, so only a screen reader needs this.
+                <p class:visually-hidden=state.placement == Placement::Lesson role="status">
+                    {move || field.get().map(|field| field.result)}
+                </p>
+            </ControlGroup>
+        }
+    };
+    (move || wording.get().map(group)).into_any()
+}
+
+/// Advances the lookup of `text` on each frame, until it's complete or another replaces it.
+fn animate(lookup: RwSignal<Option<Lookup>>, text: String) {
+    request_animation_frame(move || {
+        let Some(current) = lookup.try_get_untracked().flatten() else { return };
+        if current.text == text && current.progress < 1.0 {
+            let progress = (current.progress + PROGRESS_PER_FRAME).min(1.0);
+            lookup.set(Some(Lookup { progress, ..current }));
+            animate(lookup, text);
+        }
+    });
+}

@@ -1,0 +1,181 @@
+//! Connects a lab's views to playback.
+
+use std::sync::Arc;
+
+use hb_components::layout::print::PrintOnly;
+use hb_components::layout::shell::{ExtraControls, GuideFooter, Shell, is_in_lesson};
+use hb_components::player::figure_config::Figure;
+use hb_components::player::playback::{ComparisonRun, Playback, Speed};
+use hb_components::reactive::shared::Shared;
+use hb_components::widgets::inspector::SelectionFields;
+use hb_components::widgets::outcome::OutcomeOverride;
+use hb_components::widgets::visualizations::{Visualization, VisualizationOnly};
+use hb_lab_editors::Host;
+use hb_lab_views::{Activity, Body, Context, Lookup, Placement, Playable, RelatedLab, View, Views};
+use hb_sim::{ActionTarget, Run, TargetKind};
+use leptos::prelude::*;
+
+use crate::editors::Editors;
+use crate::{controls, picture, sandbox, tables};
+
+/// What the reader has entered in a view's own controls. A comparison's second run shares it.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Input {
+    /// The ID of a view, and the position of the choice among its options.
+    pub option: RwSignal<(&'static str, usize)>,
+    pub lookup: RwSignal<Option<Lookup>>,
+}
+
+/// A lab on a page.
+#[derive(Clone, Copy, Debug)]
+pub struct LabState {
+    pub playback: Playback,
+    pub placement: Placement,
+    pub input: Input,
+    /// The moment that the views show.
+    pub context: Memo<Shared<Context>>,
+}
+
+/// Renders a lab that starts with `run`, in the form that the page's context requests.
+pub fn view(playable: Playable, run: &str, caption: AnyView) -> AnyView {
+    let comparison = use_context().map(|ComparisonRun(playback)| playback);
+    let playback = comparison.unwrap_or_else(|| Playback::new(playable.lab, run));
+    let views = Arc::new((playable.views)());
+
+    let selected = selected_view(playback, &views);
+    let state = LabState::new(playback, selected);
+    let recordings = views.recordings.clone().map(|recordings| {
+        Memo::new(move |_| {
+            // The recordings are of the whole run, so they don't follow the cursor.
+            let history = Arc::clone(&playback.history_handle.read().inner);
+            let context = Context::new(&playback.whole_run_untracked(), history);
+            Shared::new(recordings.get(&context).unwrap_or_default())
+        })
+    });
+    let editors = Editors::new(Host { playback, placement: state.placement, recordings });
+
+    provide_context(OutcomeOverride(Memo::new(move |_| {
+        let view = selected.get()?;
+        editors.summary(&view).or_else(|| view.summary.as_ref()?.get(&state.context.get())?)
+    })));
+    provide_context(ExtraControls(Callback::new(move |()| {
+        (move || selected.get().map(|view| controls::view(state, &view))).into_any()
+    })));
+    let related = views.related;
+    provide_context(GuideFooter(Callback::new(move |()| {
+        (recordings.map(sandbox::controls), related.map(related_link)).into_any()
+    })));
+
+    if state.placement != Placement::Still {
+        state.provide_inspector(&views);
+        state.follow_adjustments(&views);
+    }
+    if views.has_brief_figures && state.placement == Placement::Figure {
+        playback.speed_override.set(Some(Speed::Brief));
+    }
+
+    let visualizations = views.all.iter().map(|view| state.visualization(view, editors)).collect();
+    view! { <Shell playback caption visualizations /> }.into_any()
+}
+
+/// Tracks the view that a figure names, or that the reader has chosen.
+fn selected_view(playback: Playback, views: &Arc<Views>) -> Memo<Option<Shared<View>>> {
+    let in_figure = use_context::<Figure>().map(|figure| figure.visualization);
+    let views = Arc::clone(views);
+
+    Memo::new(move |previous: Option<&Option<Shared<View>>>| {
+        let id = in_figure.clone().unwrap_or_else(|| playback.visualization.get());
+        let view = views.find_or_first(&id)?;
+        let unchanged = previous.cloned().flatten().filter(|previous| previous.id == view.id);
+        Some(unchanged.unwrap_or_else(|| Shared::new(view.clone())))
+    })
+}
+
+fn placement() -> Placement {
+    let is_still = use_context::<ComparisonRun>().is_some()
+        || use_context::<VisualizationOnly>().is_some()
+        || use_context::<PrintOnly>().is_some();
+
+    if is_still {
+        Placement::Still
+    } else if is_in_lesson() {
+        Placement::Lesson
+    } else if use_context::<Figure>().is_some() {
+        Placement::Figure
+    } else {
+        Placement::Workbench
+    }
+}
+
+fn related_link(RelatedLab { lead, id, title }: RelatedLab) -> impl IntoView {
+    view! { <p class="lab-caption">{lead} " " <a href=format!("lab/{id}/")>{title}</a> "."</p> }
+}
+
+impl LabState {
+    fn new(playback: Playback, selected: Memo<Option<Shared<View>>>) -> Self {
+        let placement = placement();
+        let figure = use_context::<Figure>().unwrap_or_default();
+        let shared = use_context::<ComparisonRun>().and(use_context::<Input>());
+        let input = shared.unwrap_or_default();
+        provide_context(input);
+
+        let context = Memo::new(move |previous: Option<&Shared<Context>>| {
+            let run = Run { cursor: playback.at(), ..playback.spec() };
+            let mut context = Context::new(&run, Arc::clone(&playback.history_handle.read().inner));
+            if let Some(previous) = previous {
+                context.reuse_cache(previous);
+            }
+
+            context.opened = playback.initial_run();
+            context.placement = placement;
+            context.controls.clone_from(&figure.controls);
+            context.has_click_action = !figure.click_action.is_empty();
+            context.lookup = input.lookup.get();
+            context.activity = Activity {
+                is_playing: playback.playing.get(),
+                has_changed: playback.can_undo(),
+                has_acted: playback.has_acted(),
+            };
+
+            let (view_id, option) = input.option.get();
+            if selected.get().is_some_and(|view| view.id == view_id) {
+                context.option = option;
+            }
+            Shared::new(context)
+        });
+        Self { playback, placement, input, context }
+    }
+
+    fn provide_inspector(self, views: &Views) {
+        let Some(inspector) = views.inspector.clone() else { return };
+        provide_context(SelectionFields(Memo::new(move |_| match self.playback.selection.get() {
+            ActionTarget::World => None,
+            target => inspector.call(&self.context.get(), target)?,
+        })));
+    }
+
+    fn follow_adjustments(self, views: &Views) {
+        let Some(adjustment) = views.adjustment.clone() else { return };
+        Effect::new(move |_| {
+            if let Some(run) = adjustment.get(&self.context.get()).flatten() {
+                self.playback.edit_without_undo(run);
+            }
+        });
+    }
+
+    fn visualization(self, view: &View, editors: Editors) -> Visualization {
+        let View { id, name, legend, hidden_controls, .. } = *view;
+        let actions = self.playback.lab.actions;
+        let has_targets = id == View::SCENE && actions.iter().any(|kind| kind.target != TargetKind::None);
+        let hint = view.hint.or(has_targets.then_some("Select anything in the picture to act on it."));
+        let keep_mounted = matches!(view.body, Body::Editor(_));
+
+        let view = view.clone();
+        let render = Callback::new(move |()| match &view.body {
+            Body::Picture(draw) => picture::view(self, &view, draw.clone()),
+            Body::Tables(tables) => tables::view(self, tables.clone()),
+            Body::Editor(editor) => editors.view(*editor, id),
+        });
+        Visualization { id, name, render, hint, keep_mounted, legend, hidden_controls }
+    }
+}

@@ -1,0 +1,22 @@
+//! Plays any lab on a page, from the plain data in its `hb_lab_views::Views`.
+//!
+//! # Code map
+//!
+//! - `render.rs` renders a lab as a workbench, as a lesson, as an inline figure, or for print.
+//! - `runtime.rs` loads and hydrates labs in the browser.
+//! - `lab.rs` connects a lab's views to playback.
+//! - `picture.rs`, `tables.rs`, and `editors.rs` render the three kinds of view.
+//! - `controls.rs` renders a view's own controls, and `sandbox.rs` a service lab's link.
+
+// Leptos views are deeply nested types.
+#![recursion_limit = "256"]
+
+mod controls;
+mod editors;
+mod lab;
+mod picture;
+pub mod render;
+#[cfg(feature = "hydrate")]
+pub mod runtime;
+mod sandbox;
+mod tables;

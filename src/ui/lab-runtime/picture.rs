@@ -1,0 +1,131 @@
+//! Renders a view's picture, with its targets and its drag handles.
+
+use hb_components::controls::drag_handle::{DragRange, DragSlider};
+use hb_components::diagrams::scene::{Binding, Role, SceneView};
+use hb_components::draw::shape::svg;
+use hb_components::player::figure_config::Figure;
+use hb_components::player::playback::Playback;
+use hb_diagram::scene::{Canvas, Rect, Scene};
+use hb_lab_views::{Handle, Placement, Query, View};
+use hb_sim::{ActionTarget, Micros, cast};
+use leptos::prelude::*;
+
+use crate::lab::LabState;
+
+/// Renders a picture that follows the run.
+pub fn view(state: LabState, view: &View, draw: Query<Scene, Canvas>) -> AnyView {
+    let context = state.context;
+    let draw = Callback::new(move |canvas| {
+        draw.call(&context.get(), canvas).unwrap_or_else(|| Scene::new(canvas, ""))
+    });
+    let stats = view.stats.clone();
+    let stats = Memo::new(move |_| {
+        stats.as_ref().and_then(|stats| stats.get(&context.get())).unwrap_or_default()
+    });
+
+    let is_live = state.placement != Placement::Still;
+    let binding = is_live.then(|| binding(state, view));
+    let handles = view.handles.clone().filter(|_| is_live).map(|handles| {
+        Callback::new(move |canvas| handles_view(state, handles.clone(), canvas))
+    });
+    view! { <SceneView draw stats binding handles /> }.into_any()
+}
+
+/// Binds a target to the view's shortcut, or else to the run's selection. What follows that is the
+/// workbench's menu, or the action that a figure or a lesson's step names.
+fn binding(state: LabState, view: &View) -> Binding {
+    let LabState { playback, placement, context, .. } = state;
+    let figure = use_context::<Figure>().filter(|_| view.shortcut.is_none());
+    let click_action = figure.and_then(|figure| playback.lab.action(&figure.click_action));
+
+    let shortcut = StoredValue::new(view.shortcut.clone());
+    let shortcut_for = move |target| {
+        let (verb, offer) = shortcut.get_value()?;
+        Some((verb, offer.call(&context.get(), target)??))
+    };
+
+    let role = Callback::new(move |target| match (shortcut_for(target), target) {
+        (Some((verb, _)), _) => Some(Role::Command(verb)),
+        _ if placement == Placement::Workbench => {
+            Some(Role::Toggle { is_selected: playback.selection.get() == target })
+        }
+        (None, ActionTarget::Node(_)) => click_action.map(|kind| Role::Command(kind.label)),
+        (None, _) => None,
+    });
+    let select = Callback::new(move |target| {
+        untrack(|| match shortcut_for(target) {
+            Some((_, offer)) => playback.accept(&offer),
+            None => playback.toggle_selection(target),
+        });
+    });
+    Binding { role, select }
+}
+
+/// Renders the handles, keyed by label, so that one keeps its element and its drag as it moves.
+fn handles_view(state: LabState, handles: Query<Vec<Handle>, Canvas>, canvas: Canvas) -> AnyView {
+    let all = Memo::new(move |_| handles.call(&state.context.get(), canvas).unwrap_or_default());
+    let follow = move |first: Handle| {
+        let handle = Memo::new(move |_| {
+            all.read().iter().find(|handle| handle.label == first.label).unwrap_or(&first).clone()
+        });
+        handle_view(state.playback, handle)
+    };
+
+    let key = |handle: &Handle| (handle.parameter.id, handle.label.clone());
+    view! { <For each=move || all.get() key children=follow /> }.into_any()
+}
+
+/// Renders a slider whose value is a position among the handle's stops.
+fn handle_view(playback: Playback, handle: Memo<Handle>) -> AnyView {
+    let Handle { parameter, label, .. } = handle.get_untracked();
+
+    let value = Signal::derive(move || nearest_stop(&handle.read().stops, playback.value(parameter)));
+    let value_text = Signal::derive(move || parameter.display(playback.value(parameter)));
+    let drag_range = Signal::derive(move || {
+        let handle = handle.read();
+        let last = cast(handle.stops.len().saturating_sub(1));
+        DragRange { range: (0, last), step: 1, stride: handle.stride }
+    });
+    let on_change = Callback::new(move |(position, _): (i64, bool)| {
+        let stop = handle.read_untracked().stops.get(cast::<usize>(position)).copied();
+        let Some(stop) = stop else { return false };
+
+        playback.playing.set(false);
+        playback.set(parameter, stop);
+        playback.seek(Micros::END);
+        true
+    });
+
+    // The slider's children are drawn around the center of its area.
+    let at = Signal::derive(move || {
+        let center = handle.read().area.center();
+        (center.x, center.y)
+    });
+    let outline = move |class: &'static str, area: Rect| {
+        let (x, y) = at.get();
+        svg! {
+            <rect class={class} x={area.left - x} y={area.top - y} width={area.width()} height={area.height()} rx="6" />
+        }
+    };
+    let tab = move || {
+        let (text, area) = handle.read().tab?;
+        let (x, y) = at.get();
+        let center = area.center().offset(-x, -y);
+        let text = svg! { <text class="scene-tab-text" x={center.x} y={center.y} dy=".34em">{text}</text> };
+        Some((outline("scene-tab", area), text))
+    };
+
+    view! {
+        <DragSlider id=parameter.id label value value_text on_change drag_range at>
+            {move || outline("scene-grip", handle.get().area)}
+            {tab}
+        </DragSlider>
+    }
+    .into_any()
+}
+
+/// Returns the position of the stop that is closest to `value`.
+fn nearest_stop(stops: &[i64], value: i64) -> i64 {
+    let nearest = (0..).zip(stops).min_by_key(|(_, stop)| stop.abs_diff(value));
+    nearest.map_or(0, |(position, _)| position)
+}
