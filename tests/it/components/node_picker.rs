@@ -15,12 +15,10 @@ fn ignores_nonexistent_nodes() {
 
 #[test]
 fn lists_servers_and_spares_but_not_clients() {
-    use hb_components::player::playback::Player;
-    use hb_labs::raft::Raft;
-    use hb_sim::protocol::Cluster;
+    use hb_components::player::playback::Playback;
     let html = Owner::new().with(|| {
         let run = "scenario=election;servers=7;spares=2";
-        let playback = Player::<Cluster<Raft>>::open(run).playback;
+        let playback = Playback::new(&LAB, run);
         let kind = LAB.action("members").unwrap();
         let digits = kind.node_digits.unwrap();
         let amount = RwSignal::new(12);

@@ -18,6 +18,7 @@ mod permutation;
 pub mod sample;
 mod scheduler;
 mod snapshot;
+mod transit;
 mod view;
 
 pub use cluster::{Cluster, Envelope, Scheduled};
@@ -27,6 +28,7 @@ pub use network::{Delivery, Network};
 pub use node::{Member, Status};
 pub use permutation::Permutation;
 pub use snapshot::{ClusterView, Loss, MessageInfo, Step, StepKind, Trace, losses};
+pub use transit::Transit;
 pub use view::{InspectorFields, Label, Layout, MessageView, NodeDecorations, NodeView};
 
 use std::fmt::Debug;

@@ -159,8 +159,8 @@ mod tests {
     #[test]
     fn seek_clears_trajectory() {
         Owner::new().with(|| {
-            let player = Player::<Cluster<Greeting>>::open("do=5ms:greet:n1");
-            let cursor = Cursor::new(Micros::ZERO, player.playback.history_handle);
+            let playback = Playback::new(&LAB, "do=5ms:greet:n1");
+            let cursor = Cursor::new(Micros::ZERO, playback.history_handle);
 
             cursor.trajectory.set(Some(TRAJECTORY));
             cursor.catch_up(|| 1_100.0);
