@@ -1,18 +1,18 @@
-//! Time series under one cursor.
+//! Time series under one cursor, which the reader can drag.
 //!
 //! Text is HTML and only the lines are SVG, stretched to fit, so a chart needs no measuring.
 
-use hb_components::draw::drawing::{push_command, rectangle};
+use hb_components::draw::drawing::rectangle;
 use hb_components::draw::scale::{Scale, nice_step};
 use hb_components::draw::shape::{Shape, html, svg};
-use hb_service_sim::{Change, FaultKind, Node, Scope, Stats};
+use hb_lab_views::service::{ChartSpec, Line, Role, Unit, fault_periods, flush_times};
+use hb_service_lab::{Recording, format};
 use hb_sim::Micros;
 use leptos::ev::{KeyboardEvent, PointerEvent};
 use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::{Source, percent_of};
-use hb_service_lab::{Recording, format, to_millis};
 
 /// The most round steps that a new y axis takes to reach the peak.
 const AXIS_STEPS: f64 = 5.0;
@@ -23,231 +23,33 @@ const PAGE_INTERVALS: isize = 10;
 /// The `buttons` of a pointer event while only a finger or the left mouse button is down.
 const PRIMARY_BUTTON: u16 = 1;
 
-/// Goodput, offered load, and errors, as clients see them.
-pub const THROUGHPUT: ChartSpec =
-    ChartSpec::new("Throughput", Unit::Rate, &[GOODPUT, OFFERED, FAILED]);
-/// The p99 and p50 of successful requests. Show it with the errors.
-pub const LATENCY: ChartSpec = ChartSpec::new(
-    "Success latency",
-    Unit::Millis,
-    &[P99, Series::new("p50", Tone::Muted, |recording, index| latency(recording, index, 0.5))],
-);
-/// The requests waiting in all queues.
-pub const QUEUE: ChartSpec = ChartSpec::new(
-    "Queue depth",
-    Unit::Count,
-    &[Series::new("all queues", Tone::Waiting, |recording, index| {
-        Some(overall(recording, index)?.queued.last as f64)
-    })],
-);
-/// The fraction of requests that failed.
-pub const ERRORS: ChartSpec = ChartSpec::new(
-    "Error rate",
-    Unit::Percent,
-    &[Series::new("failed", Tone::Bad, |recording, index| overall(recording, index)?.error_rate())],
-);
-
-/// The 99th percentile of the latency of successes.
-pub const P99: Series =
-    Series::new("p99", Tone::Primary, |recording, index| latency(recording, index, 0.99));
-/// Successes per second.
-pub const GOODPUT: Series = Series::new("goodput", Tone::Good, |recording, index| {
-    overall(recording, index).map(Stats::goodput)
-});
-/// New requests per second, excluding retries.
-pub const OFFERED: Series = Series::new("offered", Tone::Muted, |recording, index| {
-    overall(recording, index).map(Stats::offered)
-});
-/// Failures per second.
-pub const FAILED: Series = Series::new("errors", Tone::Bad, |recording, index| {
-    overall(recording, index).map(|stats| stats.rate(stats.failed()))
-});
-
-fn overall(recording: &Recording, index: usize) -> Option<&Stats> {
-    recording.report.stats(Scope::Overall, index)
+/// Returns the value of `data-line`, which selects a line's color and dash pattern.
+fn line_style(role: Role) -> String {
+    let name = match role {
+        Role::Primary => "primary",
+        Role::Muted => "muted",
+        Role::Good => "good",
+        Role::Bad => "bad",
+        Role::Waiting => "waiting",
+        Role::Limit => "limit",
+        Role::Design(index) => return format!("design-{}", index + 1),
+    };
+    name.to_owned()
 }
 
-/// Returns a quantile of the latency of successes in one interval, in milliseconds.
-fn latency(recording: &Recording, index: usize, quantile: f64) -> Option<f64> {
-    overall(recording, index)?.latency.quantile(quantile).map(to_millis)
-}
-
-/// What a chart's values measure.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unit {
-    /// Events per second.
-    Rate,
-    /// Milliseconds.
-    Millis,
-    /// A number of things.
-    Count,
-    /// A fraction from 0 to 1.
-    Percent,
-}
-
-impl Unit {
-    #[expect(clippy::cast_possible_truncation, reason = "fractions of a microsecond aren't shown")]
-    fn format(self, value: f64) -> String {
-        match self {
-            Self::Rate => format!("{}/s", format::number(value)),
-            Self::Millis => format::duration(Micros((value * 1e3) as u64)),
-            Self::Count => format::number(value),
-            Self::Percent => format::percent(value),
-        }
-    }
-}
-
-/// A line's meaning, which sets its color and dash pattern.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tone {
-    /// The main measurement.
-    Primary,
-    /// Context for another line.
-    Muted,
-    /// Useful work.
-    Good,
-    /// Failures or waste.
-    Bad,
-    /// Queued work.
-    Waiting,
-    /// A capacity or threshold.
-    Limit,
-}
-
-impl Tone {
-    const fn name(self) -> &'static str {
-        match self {
-            Self::Primary => "primary",
-            Self::Muted => "muted",
-            Self::Good => "good",
-            Self::Bad => "bad",
-            Self::Waiting => "waiting",
-            Self::Limit => "limit",
-        }
-    }
-}
-
-/// Returns the value in the interval with this index, or `None` to leave a gap.
-pub type Measure = fn(&Recording, usize) -> Option<f64>;
-
-/// One line of a chart.
-#[derive(Clone, Copy, Debug)]
-pub struct Series {
-    label: &'static str,
-    tone: Tone,
-    measure: Measure,
-}
-
-impl Series {
-    /// Creates a series with a short, lowercase label.
-    pub const fn new(label: &'static str, tone: Tone, measure: Measure) -> Self {
-        Self { label, tone, measure }
-    }
-}
-
-/// What a chart shows. With several designs, it shows only its first series, once for each.
-#[derive(Clone, Copy, Debug)]
-pub struct ChartSpec {
-    title: &'static str,
-    unit: Unit,
-    series: &'static [Series],
-}
-
-/// One series, measured on one design.
-#[derive(Clone, Debug, PartialEq)]
-struct Line {
-    label: String,
-    /// The value of `data-line`, which selects the color and the dash pattern.
-    style: String,
-    /// Each interval's end and value.
-    points: Vec<(Micros, Option<f64>)>,
-}
-
-impl ChartSpec {
-    /// Creates a chart whose series all have the same unit.
-    pub const fn new(title: &'static str, unit: Unit, series: &'static [Series]) -> Self {
-        Self { title, unit, series }
-    }
-
-    fn heading(self, designs: usize) -> String {
-        match self.series {
-            [first, _, ..] if designs > 1 => format!("{} ({})", self.title, first.label),
-            _ => self.title.to_owned(),
-        }
-    }
-
-    fn lines(self, recordings: &[Recording]) -> Vec<Line> {
-        let line = |recording: &Recording, series: &Series, label: &str, style| {
-            let value =
-                |index| (series.measure)(recording, index).filter(|value| value.is_finite());
-            let intervals = recording.report.intervals.iter().enumerate();
-            Line {
-                label: label.to_owned(),
-                style,
-                points: intervals.map(|(index, interval)| (interval.end, value(index))).collect(),
-            }
-        };
-
-        match (recordings, self.series) {
-            ([only], all) => all
-                .iter()
-                .map(|series| line(only, series, series.label, series.tone.name().to_owned()))
-                .collect(),
-            (all, [first, ..]) => all
-                .iter()
-                .zip(1..)
-                .map(|(recording, number)| {
-                    line(recording, first, &recording.setup.label, format!("design-{number}"))
-                })
-                .collect(),
-            _ => Vec::new(),
-        }
-    }
-}
-
-impl Line {
-    /// Formats the value of the last interval that has ended by `at`.
-    fn reading(&self, at: Micros, unit: Unit) -> String {
-        let latest = self.points.iter().rfind(|(end, _)| *end <= at);
-        latest
-            .and_then(|(_, value)| *value)
-            .map_or_else(|| "none".to_owned(), |value| unit.format(value))
-    }
-
-    /// Returns path data in a 100 × 100 box, with a level step for an isolated value.
-    fn path(&self, duration: Micros, top: f64) -> String {
-        let mut path = String::new();
-        let mut start = Micros::ZERO;
-        let mut is_after_gap = true;
-
-        for &(end, value) in &self.points {
-            if let Some(value) = value {
-                let y = 100.0 * (1.0 - value / top);
-                if is_after_gap {
-                    push_command(&mut path, 'M', &[percent_of(start, duration), y]);
-                }
-                push_command(&mut path, 'L', &[percent_of(end, duration), y]);
-            }
-            start = end;
-            is_after_gap = value.is_none();
-        }
-        path
-    }
-
-    /// Draws a sample of the line, with its label and its value at `at`.
-    fn legend_entry(&self, at: Micros, unit: Unit) -> Shape {
-        let sample = svg! {
-            <svg aria-hidden="true" viewBox="0 0 16 8">
-                <path data-line={self.style.clone()} d="M0 4H16" />
-            </svg>
-        };
-        html! {
-            <li>
-                {sample}
-                <span>{self.label.clone()}</span>
-                <b>{self.reading(at, unit)}</b>
-            </li>
-        }
+/// Draws a sample of a line, with its label and its value at `at`.
+fn legend_entry(line: &Line, at: Micros, unit: Unit) -> Shape {
+    let sample = svg! {
+        <svg aria-hidden="true" viewBox="0 0 16 8">
+            <path data-line={line_style(line.role)} d="M0 4H16" />
+        </svg>
+    };
+    html! {
+        <li>
+            {sample}
+            <span>{line.label.clone()}</span>
+            <b>{line.reading(at, unit)}</b>
+        </li>
     }
 }
 
@@ -296,13 +98,12 @@ fn interval_label(recording: &Recording) -> String {
 fn chart(source: Source, spec: ChartSpec, open_trace: Option<Callback<()>>) -> AnyView {
     let lines = Memo::new(move |_| spec.lines(&source.recordings.get()));
     let top = Memo::new(move |previous: Option<&f64>| {
-        let lines = lines.read();
-        let values = lines.iter().flat_map(|line| &line.points).filter_map(|(_, value)| *value);
-        axis_top(values.fold(0.0, f64::max), previous.copied())
+        let peak = lines.read().iter().map(Line::peak).fold(0.0, f64::max);
+        axis_top(peak, previous.copied())
     });
 
     let legend = move || {
-        let entry = |line: &Line| line.legend_entry(source.at.get(), spec.unit);
+        let entry = |line: &Line| legend_entry(line, source.at.get(), spec.unit);
         lines.with(|lines| lines.iter().map(entry).collect_view())
     };
     let readings = Signal::derive(move || {
@@ -339,9 +140,12 @@ fn chart(source: Source, spec: ChartSpec, open_trace: Option<Callback<()>>) -> A
 
 /// Draws a chart's lines over its faults. `top` is the top of the y axis.
 fn plot(source: Source, lines: Memo<Vec<Line>>, top: Memo<f64>) -> (Vec<AnyView>, Shape) {
+    let duration = source.duration();
+    let top = top.get();
+    let place = |at, value: f64| (percent_of(at, duration), 100.0 * (1.0 - value / top));
     let path = |line: &Line| {
-        let commands = line.path(source.duration(), top.get());
-        svg! { <path data-line={line.style.clone()} d=commands /> }
+        let commands = line.path_data(Micros::END, place);
+        svg! { <path data-line={line_style(line.role)} d=commands /> }
     };
 
     // The first line is drawn last, so that it's in front.
@@ -447,11 +251,10 @@ fn key_target(key: &str, recording: &Recording, at: Micros) -> Option<Micros> {
 
 /// Marks each cache flush, which has no duration to shade.
 fn flush_markers(recording: &Recording) -> Vec<AnyView> {
-    let setup = &recording.setup;
-    let flushes = setup.faults.iter().filter(|fault| fault.kind == FaultKind::Flush);
-    flushes
-        .map(|flush| {
-            let style = format!("width:{:.2}%", percent_of(flush.at, setup.workload.duration));
+    let duration = recording.setup.workload.duration;
+    flush_times(recording)
+        .map(|at| {
+            let style = format!("width:{:.2}%", percent_of(at, duration));
             view! {
                 <div class="metric-marker" style=style aria-hidden="true">
                     "flush"
@@ -462,30 +265,11 @@ fn flush_markers(recording: &Recording) -> Vec<AnyView> {
         .collect()
 }
 
-/// Returns path data that covers the periods in which a fault is in effect. A fault that is there
-/// from the start is part of the scenario, and would only tint the whole chart.
-pub fn fault_bands(recording: &Recording) -> String {
-    let events = &recording.report.events;
-    let duration = recording.setup.workload.duration;
-    let end_of = |node: Node, start, change| {
-        let recovery = events
-            .iter()
-            .find(|event| event.at >= start && (event.node, event.change) == (node, change));
-        recovery.map_or(duration, |event| event.at)
-    };
-
-    let mut path = String::new();
-    for event in events.iter().filter(|event| event.at > Micros::ZERO) {
-        if let Change::Fault(kind) = event.change
-            && let Some(recovery) = kind.recovery()
-        {
-            let end = end_of(event.node, event.at, Change::Fault(recovery));
-            let left = percent_of(event.at, duration);
-            let right = percent_of(end, duration);
-            path += &rectangle((left, 0.0), (right, 100.0));
-        }
-    }
-    path
+/// Returns path data that covers the periods in which a fault is in effect.
+fn fault_bands(recording: &Recording) -> String {
+    let x = |at| percent_of(at, recording.setup.workload.duration);
+    let periods = fault_periods(recording, Micros::END).into_iter();
+    periods.map(|period| rectangle((x(period.start), 0.0), (x(period.end), 100.0))).collect()
 }
 
 #[cfg(test)]
@@ -498,14 +282,5 @@ mod tests {
         assert_eq!(axis_top(1_000.0, Some(2_500.0)), 2_500.0);
         assert_eq!(axis_top(2_800.0, Some(2_500.0)), 3_000.0);
         assert_eq!(axis_top(0.0, Some(2_500.0)), 1.0);
-    }
-
-    #[test]
-    fn missing_values_leave_a_gap() {
-        let points = vec![(Micros(1), Some(1.0)), (Micros(2), None), (Micros(4), Some(2.0))];
-        let line = Line { label: String::new(), style: String::new(), points };
-
-        assert_eq!(line.path(Micros(4), 2.0), "M0.0 50.0L25.0 50.0M50.0 0.0L100.0 0.0");
-        assert_eq!(line.reading(Micros(3), Unit::Count), "none");
     }
 }

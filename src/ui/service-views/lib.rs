@@ -1,14 +1,11 @@
-//! The views that service labs share.
+//! Interactive views of the service simulator's recordings, for the design editor and lab editors.
 //!
-//! [`architecture`], [`chart`], and [`waterfall`] draw recordings and know nothing about labs or
-//! playback. [`ServiceViews`] connects them to a player.
+//! [`architecture`], [`chart`], and [`waterfall`] know nothing about labs or playback. The charts'
+//! data comes from [`hb_lab_views::service`].
 
 pub mod architecture;
 pub mod chart;
-pub mod lanes;
 pub mod waterfall;
-
-
 
 use std::sync::Arc;
 
@@ -17,8 +14,6 @@ use hb_components::reactive::shared::Shared;
 use hb_service_lab::Recording;
 use hb_sim::Micros;
 use leptos::prelude::*;
-
-pub use chart::{ChartSpec, Series, Tone, Unit};
 
 /// The recordings of one or more designs, and a position in them.
 #[derive(Clone, Copy, Debug)]
@@ -43,12 +38,6 @@ impl Source {
     pub fn with_recording<T>(self, read: impl FnOnce(&Recording) -> T) -> T {
         let recordings = self.recordings.get();
         read(recordings.get(self.design.get()).unwrap_or(&recordings[0]))
-    }
-
-    fn labels(self) -> Memo<Vec<String>> {
-        Memo::new(move |_| {
-            self.recordings.get().iter().map(|recording| recording.setup.label.clone()).collect()
-        })
     }
 
     fn duration(self) -> Micros {

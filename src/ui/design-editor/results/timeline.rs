@@ -5,9 +5,11 @@ use std::sync::Arc;
 use hb_components::dom::task::TaskState;
 use hb_components::draw::shape::html;
 use hb_components::reactive::shared::Shared;
-use hb_service_sim::{Scope, Stats, Trace};
-use hb_service_views::{ChartSpec, Series, Source, Tone, Unit, chart, waterfall};
+use hb_lab_views::service::{self, ChartSpec, Role, Series, Unit};
 use hb_service_lab::{Recording, format};
+use hb_service_sim::{Scope, Stats, Trace};
+use hb_service_views::{Source, chart, waterfall};
+use hb_sim::Micros;
 use leptos::prelude::*;
 
 use super::Results;
@@ -21,16 +23,16 @@ const CHARTS: &[ChartSpec] = &[
         "Goodput",
         Unit::Rate,
         &[
-            Series::new("goodput", Tone::Good, |recording, index| {
+            Series::new("goodput", Role::Good, |recording, index| {
                 Some(smoothed(recording, index)?.goodput())
             }),
-            Series::new("offered", Tone::Muted, |recording, index| {
+            Series::new("offered", Role::Muted, |recording, index| {
                 Some(smoothed(recording, index)?.offered())
             }),
         ],
     ),
-    ChartSpec::new("Latency", Unit::Millis, &[chart::P99]),
-    chart::QUEUE,
+    ChartSpec::new("Latency", Unit::Millis, &[service::P99]),
+    service::QUEUE,
 ];
 
 /// How many intervals before a failure its replay starts.
@@ -168,7 +170,9 @@ impl Timeline {
                 return Some(html! { <b>"Out of date"</b> });
             }
             self.playhead
-                .with_recording(|recording| !chart::fault_bands(recording).is_empty())
+                .with_recording(|recording| {
+                    !service::fault_periods(recording, Micros::END).is_empty()
+                })
                 .then(|| html! { <span class="run-fault-key">"fault"</span> })
         });
         self.playhead.controls(note)
