@@ -3,6 +3,7 @@
 mod declaration;
 mod explanation;
 mod invariants;
+mod moment;
 mod offers;
 mod outcome;
 mod params;
@@ -17,5 +18,5 @@ mod views;
 mod world;
 
 pub use declaration::{LAB, Metric};
-pub use world::Caching;
 pub use views::views;
+pub use world::Caching;

@@ -4,13 +4,13 @@
 mod declaration;
 mod explanation;
 mod invariants;
+mod moment;
 mod offers;
 mod outcome;
 mod params;
 #[cfg(test)]
 mod random_tests;
 pub mod scene;
-mod shutdown;
 #[cfg(test)]
 mod tests;
 mod views;
@@ -18,5 +18,5 @@ mod world;
 
 pub use declaration::{LAB, Metric};
 use params::Params;
-pub use world::Discovery;
 pub use views::views;
+pub use world::Discovery;

@@ -1,13 +1,13 @@
 //! What the shutdowns have cost so far, and why.
 
-use hb_service_sim::{Change, Failure, FaultKind};
 use hb_service_lab::Period;
+use hb_service_sim::{Change, Failure, FaultKind};
 use hb_sim::{History, Micros};
 
 use super::Discovery;
 use super::invariants::NOTHING_LOST;
+use super::moment::{LEAVING, Moment};
 use super::params::Retries;
-use super::shutdown::{LEAVING, State};
 use super::world::{ATTEMPTS, STOCK};
 
 /// The run at one moment.
@@ -55,12 +55,12 @@ pub(super) enum Stage {
 
 impl Outcome {
     pub fn at(history: &History<Discovery>, at: Micros) -> Self {
-        let state = State::read(history.last(), at);
+        let moment = Moment::read(history.last(), at);
         let recording = history.last().recording();
         let period = Period::so_far(recording, at);
-        let instance = state.instances[LEAVING];
+        let instance = moment.instances[LEAVING];
 
-        let is_listed = state.callers_at(state.now) > 0;
+        let is_listed = moment.callers_at(moment.now) > 0;
         let is_ejected = recording.events_until(at).iter().any(|event| {
             event.node.instance == instance && matches!(event.change, Change::Ejected(_))
         });
@@ -71,19 +71,19 @@ impl Outcome {
                 .any(|source| source.node.instance == instance && source.failure == Failure::Reset)
         };
 
-        let stage = match state.fault() {
-            None if state.is_registered() => Stage::Serving,
+        let stage = match moment.fault() {
+            None if moment.is_registered() => Stage::Serving,
             None if is_listed => Stage::Draining,
             None => Stage::Unlisted,
             Some(_) if is_ejected => Stage::Ejected,
-            Some(_) if state.retried > 0 => match (state.lost, state.params.retries) {
+            Some(_) if moment.retried > 0 => match (moment.lost, moment.params.retries) {
                 (0, _) => Stage::Retried,
                 (_, Retries::All) => Stage::RetryFailed,
                 _ => Stage::RetriedRefused,
             },
-            Some(_) if state.is_registered() => Stage::Undetected,
+            Some(_) if moment.is_registered() => Stage::Undetected,
             Some(_) if is_listed => Stage::StaleLists,
-            Some(_) if state.callers_at(state.params.stopped_at()) > 0 => Stage::StoppedEarly,
+            Some(_) if moment.callers_at(moment.params.stopped_at()) > 0 => Stage::StoppedEarly,
             Some(_) if has_aborted() => Stage::Aborted,
             Some(_) => Stage::Stopped,
         };
@@ -103,8 +103,8 @@ impl Outcome {
             stage,
             shutdowns,
             failures: period.failures(ATTEMPTS),
-            lost: state.lost,
-            retried: state.retried,
+            lost: moment.lost,
+            retried: moment.retried,
             is_violation: history.is_violated(NOTHING_LOST, at),
         }
     }

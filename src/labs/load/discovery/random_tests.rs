@@ -4,9 +4,9 @@ use hb_service_sim::{Failure, Scope};
 use hb_sim::prose::format_thousands;
 use hb_test_support::Sample;
 
+use super::moment::Moment;
 use super::outcome::{Outcome, Stage};
 use super::params::{Mode, Retries};
-use super::shutdown::State;
 use super::{Discovery, scene};
 
 hb_test_support::random_run_tests!(scene, check);
@@ -30,7 +30,7 @@ fn check_picture(sample: &Sample<'_, Discovery>) {
 
 fn check_causes(sample: &Sample<'_, Discovery>, outcome: &Outcome) {
     let params = &sample.world.params;
-    let now = State::read(sample.world, sample.at).now;
+    let now = Moment::read(sample.world, sample.at).now;
     let is_down = now >= params.stopped_at();
     let is_registered = now < params.deregistered_at();
     let refreshed_at = params.deregistered_at().plus(params.refresh);

@@ -5,6 +5,7 @@ mod declaration;
 pub mod deliveries;
 mod explanation;
 mod invariants;
+mod moment;
 mod names;
 mod offers;
 mod outcome;
@@ -12,7 +13,6 @@ mod params;
 #[cfg(test)]
 mod random_tests;
 pub mod scene;
-mod system;
 #[cfg(test)]
 mod tests;
 mod views;
@@ -22,5 +22,5 @@ pub use declaration::LAB;
 use declaration::Metric;
 pub use params::Model;
 use params::Params;
-pub use world::QueueVsLog;
 pub use views::views;
+pub use world::QueueVsLog;

@@ -3,7 +3,7 @@
 use hb_sim::{History, Micros};
 
 use super::deliveries::{Progress, Status};
-use super::system::{Fate, System};
+use super::moment::{Fate, System};
 use super::{Model, QueueVsLog, invariants};
 
 /// The run at one moment.

@@ -1,12 +1,12 @@
 //! Checks the picture and the outcome of random runs against the recordings.
 
-use hb_service_sim::{Ack, Change, Counter, FaultKind, Scope};
 use hb_service_lab::Recording;
+use hb_service_sim::{Ack, Change, Counter, FaultKind, Scope};
 use hb_sim::Micros;
 use hb_test_support::Sample;
 
+use super::moment::System;
 use super::outcome::{Finding, Outcome, Setback};
-use super::system::System;
 use super::world::{BROKER_ID, DURATION};
 use super::{Model, QueueVsLog, names, scene};
 

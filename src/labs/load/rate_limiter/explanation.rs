@@ -4,22 +4,25 @@ use hb_service_lab::format;
 use hb_sim::Explanation;
 use hb_sim::prose::count_of;
 
+use super::moment::Moment;
 use super::outcome::{Finding, Outcome};
 use super::params::{Algorithm, Counting};
-use super::state::State;
 
 impl Outcome<'_> {
     /// Compares the selected algorithm's busiest second with the limit.
     pub fn explain(&self) -> Explanation {
-        let state = &self.state;
-        let name = state.algorithm.label().to_lowercase();
-        let peak = count_of(state.peak.requests as u64, "request");
+        let moment = &self.moment;
+        let name = moment.algorithm.label().to_lowercase();
+        let peak = count_of(moment.peak.requests as u64, "request");
         let passes = format!("the {name} lets {peak} through in one second");
-        let rejections =
-            format!("{} of {}", state.rejected(), count_of(state.requests.len() as u64, "request"));
+        let rejections = format!(
+            "{} of {}",
+            moment.rejected(),
+            count_of(moment.requests.len() as u64, "request")
+        );
 
         let say = |result: &str| {
-            Explanation::new(format!("The limit is {} per second, {result}.", state.limit))
+            Explanation::new(format!("The limit is {} per second, {result}.", moment.limit))
         };
         let plain = || say(&format!("and {passes}. It has rejected {rejections}"));
 
@@ -47,23 +50,23 @@ impl Outcome<'_> {
                 "but the {name} is too small for the client’s bursts, and rejects {rejections}"
             ))
             .with_callout("The bucket is too small for the client’s bursts."),
-            Finding::Routine => plain().with_callout(rule(state)),
+            Finding::Routine => plain().with_callout(rule(moment)),
         }
     }
 }
 
 /// States the rule that the limiters follow.
-fn rule(state: &State<'_>) -> String {
-    let has_rejected = state.rejected() > 0;
-    let text = match state.algorithm {
-        _ if !state.has_one_gateway() => match state.counting {
+fn rule(moment: &Moment<'_>) -> String {
+    let has_rejected = moment.rejected() > 0;
+    let text = match moment.algorithm {
+        _ if !moment.has_one_gateway() => match moment.counting {
             Counting::Shared => "All the gateways use one count.",
             Counting::Split => "Each gateway allows its share of the limit.",
             Counting::Local => "Each gateway counts only the requests it sees.",
         },
         Algorithm::FixedWindow if has_rejected => "A full window rejects requests until the reset.",
         Algorithm::FixedWindow => {
-            return format!("Each one-second window allows {} requests.", state.share);
+            return format!("Each one-second window allows {} requests.", moment.share);
         }
         Algorithm::SlidingLog if has_rejected => "The window slides with time, so it never resets.",
         Algorithm::SlidingLog => "Each allowed request counts for a full second.",

@@ -3,18 +3,18 @@
 mod declaration;
 mod explanation;
 mod invariants;
+mod moment;
 mod offers;
 mod outcome;
 mod params;
 #[cfg(test)]
 mod random_tests;
 pub mod scene;
-mod state;
 #[cfg(test)]
 mod tests;
 mod views;
 mod world;
 
 pub use declaration::{LAB, Metric};
-pub use world::RateLimiter;
 pub use views::views;
+pub use world::RateLimiter;

@@ -3,13 +3,13 @@
 use hb_service_lab::ServiceWorld;
 use hb_sim::{History, Micros};
 
+use super::moment::{Moment, Verdict, window_start};
 use super::params::{Algorithm, Counting};
-use super::state::{State, Verdict, window_start};
 use super::world::{RateLimiter, WINDOW};
 
 /// What has happened by one moment.
 pub(super) struct Outcome<'a> {
-    pub state: State<'a>,
+    pub moment: Moment<'a>,
     pub finding: Finding,
 }
 
@@ -41,22 +41,22 @@ pub(super) enum Finding {
 impl<'a> Outcome<'a> {
     /// Reads the run up to `at`.
     pub fn at(history: &'a History<ServiceWorld<RateLimiter>>, at: Micros) -> Self {
-        let state = State::read(history.last(), at);
-        let finding = match state.verdict() {
-            Verdict::WithinLimit => within_limit(&state),
+        let moment = Moment::read(history.last(), at);
+        let finding = match moment.verdict() {
+            Verdict::WithinLimit => within_limit(&moment),
             Verdict::Burst => Finding::SavedTokens,
-            Verdict::OverLimit => over_limit(&state),
+            Verdict::OverLimit => over_limit(&moment),
         };
-        Self { state, finding }
+        Self { moment, finding }
     }
 }
 
-fn over_limit(state: &State<'_>) -> Finding {
-    match state.algorithm {
-        _ if state.exceeds_one_count => Finding::SeparateCounts,
+fn over_limit(moment: &Moment<'_>) -> Finding {
+    match moment.algorithm {
+        _ if moment.exceeds_one_count => Finding::SeparateCounts,
         Algorithm::FixedWindow => {
-            let at = window_start(state.peak.start).plus(WINDOW);
-            Finding::Reset { at, extra: state.peak.requests.saturating_sub(state.limit) }
+            let at = window_start(moment.peak.start).plus(WINDOW);
+            Finding::Reset { at, extra: moment.peak.requests.saturating_sub(moment.limit) }
         }
         Algorithm::SlidingCounter => Finding::LowEstimate,
         // One leaky bucket never releases more than the limit.
@@ -65,18 +65,18 @@ fn over_limit(state: &State<'_>) -> Finding {
     }
 }
 
-fn within_limit(state: &State<'_>) -> Finding {
-    let [first, others @ ..] = &state.requests[..] else { return Finding::NoRequests };
-    let is_pinned = !state.has_one_gateway()
+fn within_limit(moment: &Moment<'_>) -> Finding {
+    let [first, others @ ..] = &moment.requests[..] else { return Finding::NoRequests };
+    let is_pinned = !moment.has_one_gateway()
         && !others.is_empty()
         && others.iter().all(|request| request.gateway == first.gateway);
-    let is_short = state.rejected() > 0 && state.peak.requests + state.waiting() < state.limit;
-    let is_entitled = state.rate as usize <= state.share;
+    let is_short = moment.rejected() > 0 && moment.peak.requests + moment.waiting() < moment.limit;
+    let is_entitled = moment.rate as usize <= moment.share;
 
-    match state.counting {
-        Counting::Split if is_pinned && is_short && state.trails_one_count => Finding::OneShare,
+    match moment.counting {
+        Counting::Split if is_pinned && is_short && moment.trails_one_count => Finding::OneShare,
         Counting::Local if is_pinned => Finding::OneGateway,
-        _ if is_short && is_entitled && state.has_bucket() => Finding::SmallBucket,
+        _ if is_short && is_entitled && moment.has_bucket() => Finding::SmallBucket,
         _ => Finding::Routine,
     }
 }

@@ -1,7 +1,7 @@
 //! Checks the picture and the outcome of random runs against the recordings.
 
-use hb_service_sim::Scope;
 use hb_service_lab::ServiceWorld;
+use hb_service_sim::Scope;
 use hb_test_support::Sample;
 
 use super::outcome::{Finding, Outcome};
@@ -32,35 +32,35 @@ fn check_picture(sample: &Sample<'_, World>) {
 
 /// The drawn counts made the recorded decisions, and the finding agrees with them.
 fn check_causes(sample: &Sample<'_, World>, outcome: &Outcome<'_>) {
-    let state = &outcome.state;
-    for request in &state.requests {
-        let counted = &state.allowances[request.gateway].allowed_at;
+    let moment = &outcome.moment;
+    for request in &moment.requests {
+        let counted = &moment.allowances[request.gateway].allowed_at;
         assert_eq!(counted.contains(&request.arrived), request.is_allowed);
     }
 
     let is_sticky = sample.world.params.config.get(params::STICKY);
-    let is_over = state.peak.requests > state.limit;
+    let is_over = moment.peak.requests > moment.limit;
     let is_confirmed = match outcome.finding {
-        Finding::NoRequests => state.requests.is_empty(),
-        Finding::SeparateCounts => is_over && !is_sticky && !state.has_one_gateway(),
+        Finding::NoRequests => moment.requests.is_empty(),
+        Finding::SeparateCounts => is_over && !is_sticky && !moment.has_one_gateway(),
         Finding::Reset { at, extra } => {
-            is_over && at <= sample.at && (1..=state.limit).contains(&extra)
+            is_over && at <= sample.at && (1..=moment.limit).contains(&extra)
         }
         Finding::LowEstimate | Finding::SavedTokens => {
-            is_over && state.peak.requests <= 2 * state.limit
+            is_over && moment.peak.requests <= 2 * moment.limit
         }
-        Finding::OneShare => is_sticky && state.share < state.limit,
+        Finding::OneShare => is_sticky && moment.share < moment.limit,
         Finding::OneGateway => is_sticky && !is_over,
-        Finding::SmallBucket => state.allowances[0].size < state.limit,
+        Finding::SmallBucket => moment.allowances[0].size < moment.limit,
         Finding::Routine => !is_over,
     };
     assert!(is_confirmed, "{:?}", outcome.finding);
 }
 
 /// Unless each of several gateways has the full limit, every algorithm keeps its bound.
-fn check_safety(Outcome { state, .. }: &Outcome<'_>) {
-    if state.has_one_gateway() || state.counting != Counting::Local {
-        let is_exact = matches!(state.algorithm, Algorithm::SlidingLog | Algorithm::LeakyBucket);
-        assert!(state.peak.requests <= if is_exact { state.limit } else { 2 * state.limit });
+fn check_safety(Outcome { moment, .. }: &Outcome<'_>) {
+    if moment.has_one_gateway() || moment.counting != Counting::Local {
+        let is_exact = matches!(moment.algorithm, Algorithm::SlidingLog | Algorithm::LeakyBucket);
+        assert!(moment.peak.requests <= if is_exact { moment.limit } else { 2 * moment.limit });
     }
 }

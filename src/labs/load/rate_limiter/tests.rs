@@ -3,8 +3,8 @@
 use hb_service_sim::Scope;
 use hb_sim::Micros;
 
+use super::moment::{Moment, Verdict};
 use super::params::Algorithm;
-use super::state::{State, Verdict};
 use super::world::Peak;
 use super::{Metric, RateLimiter};
 use hb_service_lab::ServiceWorld;
@@ -75,9 +75,9 @@ fn the_headline_is_about_the_selected_algorithm() {
 fn a_token_bucket_is_judged_while_another_algorithm_is_selected() {
     for (link, verdict) in [("gateways=1", Verdict::Burst), ("gateways=3", Verdict::OverLimit)] {
         let history = simulate(link);
-        let state = State::of(history.last(), Algorithm::TokenBucket, history.end());
+        let moment = Moment::of(history.last(), Algorithm::TokenBucket, history.end());
 
-        assert_eq!(state.verdict(), verdict, "{link}");
+        assert_eq!(moment.verdict(), verdict, "{link}");
     }
 }
 

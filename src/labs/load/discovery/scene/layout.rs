@@ -3,7 +3,7 @@
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 
-use crate::discovery::shutdown::SHOWN;
+use crate::discovery::moment::SHOWN;
 
 /// An actor, and the list of instances beside it.
 #[derive(Clone, Copy)]

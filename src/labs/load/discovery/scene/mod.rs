@@ -17,9 +17,9 @@ use hb_sim::{History, Micros};
 
 use self::layout::{Holder, Layout};
 use super::Discovery;
+use super::moment::{Client, LEAVING, Moment};
 use super::offers::{CLIENTS_NODE, REGISTRY_NODE, instance_node, node_name};
 use super::params::Retries;
-use super::shutdown::{Client, LEAVING, State};
 use super::world::CLIENTS;
 
 const REGISTRY: Tone = Tone::Purple;
@@ -35,17 +35,17 @@ const TRIP: Micros = Micros::from_secs(1);
 /// Draws two of the clients and three of the instances at `at`.
 pub fn draw(history: &History<Discovery>, at: Micros, canvas: Canvas) -> Scene {
     let at = at.min(history.end());
-    let state = State::read(history.last(), at);
+    let moment = Moment::read(history.last(), at);
     let explanation = hb_service_lab::explain(history, at);
     let layout = Layout { canvas };
-    let mut scene = Scene::new(canvas, wording::description(&state, &explanation));
+    let mut scene = Scene::new(canvas, wording::description(&moment, &explanation));
 
-    registry(&mut scene, layout, &state);
-    instances(&mut scene, layout, &state);
+    registry(&mut scene, layout, &moment);
+    instances(&mut scene, layout, &moment);
     for (row, (name, rank)) in SAMPLES.into_iter().enumerate() {
-        let Some(&sample) = state.clients.get(rank) else { continue };
-        client(&mut scene, layout, &state, row, name, sample);
-        wires(&mut scene, layout, &state, row, sample);
+        let Some(&sample) = moment.clients.get(rank) else { continue };
+        client(&mut scene, layout, &moment, row, name, sample);
+        wires(&mut scene, layout, &moment, row, sample);
     }
 
     if let Some(text) = explanation.callout {
@@ -57,22 +57,22 @@ pub fn draw(history: &History<Discovery>, at: Micros, canvas: Canvas) -> Scene {
 /// Returns how many clients call the leaving instance, the retries so far (or the registry's load,
 /// if clients don't retry), and the lost requests.
 pub fn stats(history: &History<Discovery>, at: Micros) -> Vec<Stat> {
-    let state = State::read(history.last(), at.min(history.end()));
-    let callers = format!("{} of {CLIENTS}", state.callers_at(state.now));
+    let moment = Moment::read(history.last(), at.min(history.end()));
+    let callers = format!("{} of {CLIENTS}", moment.callers_at(moment.now));
     let stat = |label, count: u64, tone| {
         Stat::new(label, format_thousands(count), if count > 0 { tone } else { Tone::Ink })
     };
-    let cost = match state.params.retries {
+    let cost = match moment.params.retries {
         Retries::None => {
-            let rate = format!("{}/s", format::number(state.params.lookup_rate()));
+            let rate = format!("{}/s", format::number(moment.params.lookup_rate()));
             Stat::new("Registry lookups", rate, Tone::Ink)
         }
-        Retries::Refused | Retries::All => stat("Retried", state.retried, RETRY),
+        Retries::Refused | Retries::All => stat("Retried", moment.retried, RETRY),
     };
     vec![
-        Stat::new(format!("Clients calling {}", wording::leaving(&state)), callers, Tone::Ink),
+        Stat::new(format!("Clients calling {}", wording::leaving(&moment)), callers, Tone::Ink),
         cost,
-        stat("Lost requests", state.lost, Tone::Red),
+        stat("Lost requests", moment.lost, Tone::Red),
     ]
 }
 
@@ -81,8 +81,15 @@ fn target(node: u16, icon: Rect) -> Target {
 }
 
 /// Adds a list of the instances, in which the leaving one is `last`.
-fn list(scene: &mut Scene, key: &str, holder: Holder, state: &State<'_>, tone: Tone, last: Entry) {
-    for (slot, &instance) in state.instances.iter().enumerate() {
+fn list(
+    scene: &mut Scene,
+    key: &str,
+    holder: Holder,
+    moment: &Moment<'_>,
+    tone: Tone,
+    last: Entry,
+) {
+    for (slot, &instance) in moment.instances.iter().enumerate() {
         let cell = |tone| Cell::new(machine_letter(instance), holder.entry(slot), tone);
         let cell = match last {
             _ if slot != LEAVING => cell(tone),
@@ -104,28 +111,28 @@ enum Entry {
 }
 
 /// Adds the registry and its list.
-fn registry(scene: &mut Scene, layout: Layout, state: &State<'_>) {
+fn registry(scene: &mut Scene, layout: Layout, moment: &Moment<'_>) {
     let holder = layout.registry();
     scene.add("registry", Actor::new(Icon::Component(Kind::Database), holder.icon, REGISTRY));
     scene.add("registry/name", Label::name("Registry", holder.icon));
-    if !state.params.mode.is_planned() {
+    if !moment.params.mode.is_planned() {
         scene.add_target(target(REGISTRY_NODE, holder.icon));
     }
 
-    let entry = match state.fault() {
-        _ if !state.is_registered() => Entry::Removed,
+    let entry = match moment.fault() {
+        _ if !moment.is_registered() => Entry::Removed,
         Some(_) => Entry::Stale(Tone::Red),
         None => Entry::Listed,
     };
-    list(scene, "registry/list", holder, state, REGISTRY, entry);
+    list(scene, "registry/list", holder, moment, REGISTRY, entry);
 }
 
 /// Adds the instances, and the result of the shutdown under the one that leaves.
-fn instances(scene: &mut Scene, layout: Layout, state: &State<'_>) {
-    for (slot, &instance) in state.instances.iter().enumerate() {
+fn instances(scene: &mut Scene, layout: Layout, moment: &Moment<'_>) {
+    for (slot, &instance) in moment.instances.iter().enumerate() {
         let bounds = layout.instance(slot);
         let name = wording::name(instance);
-        let condition = wording::condition(state).filter(|_| slot == LEAVING);
+        let condition = wording::condition(moment).filter(|_| slot == LEAVING);
 
         let label = match condition {
             Some((word, tone)) => {
@@ -135,14 +142,14 @@ fn instances(scene: &mut Scene, layout: Layout, state: &State<'_>) {
             None => Label::name(&name, bounds),
         };
         let tone = condition.map_or(TRAFFIC, |(_, tone)| tone);
-        let fault = state.fault().filter(|_| slot == LEAVING);
+        let fault = moment.fault().filter(|_| slot == LEAVING);
         scene.add(format!("instance/{slot}"), Actor::new(Icon::Server, bounds, tone).fault(fault));
         scene.add(format!("instance/{slot}/name"), label);
     }
-    scene.add_target(target(instance_node(state.instances[LEAVING]), layout.instance(LEAVING)));
+    scene.add_target(target(instance_node(moment.instances[LEAVING]), layout.instance(LEAVING)));
 
     // On a phone, the callout and the stats say it.
-    if let (Canvas::Wide, Some((text, tone))) = (layout.canvas, wording::result(state)) {
+    if let (Canvas::Wide, Some((text, tone))) = (layout.canvas, wording::result(moment)) {
         let anchor = layout.instance(LEAVING).below(11.0).offset(-70.0, 0.0);
         scene.add("result", Pill::new(text, anchor, tone).filled().align(Align::End));
     }
@@ -152,7 +159,7 @@ fn instances(scene: &mut Scene, layout: Layout, state: &State<'_>) {
 fn client(
     scene: &mut Scene,
     layout: Layout,
-    state: &State<'_>,
+    moment: &Moment<'_>,
     row: usize,
     name: &str,
     client: Client,
@@ -163,22 +170,22 @@ fn client(
     scene.add(format!("{key}/name"), Label::name(name, holder.icon));
     scene.add_target(target(CLIENTS_NODE, holder.icon));
 
-    let entry = match state.fault() {
-        _ if state.now >= client.stops_calling_at() => Entry::Removed,
+    let entry = match moment.fault() {
+        _ if moment.now >= client.stops_calling_at() => Entry::Removed,
         Some(_) => Entry::Stale(Tone::Red),
-        None if state.is_registered() => Entry::Listed,
+        None if moment.is_registered() => Entry::Listed,
         None => Entry::Stale(Tone::Gold),
     };
-    list(scene, &format!("{key}/list"), holder, state, TRAFFIC, entry);
+    list(scene, &format!("{key}/list"), holder, moment, TRAFFIC, entry);
 
-    let seconds = state.until_refresh(client).0.div_ceil(1_000_000);
+    let seconds = moment.until_refresh(client).0.div_ceil(1_000_000);
     let anchor = layout.list_note(row);
     let note = match entry {
         Entry::Listed => Label::note(format!("refresh in {seconds} s"), anchor),
         Entry::Stale(tone) => Label::new("out of date", anchor, tone),
-        Entry::Removed if state.now < client.drops_at => Label::note("ejected it", anchor),
-        Entry::Removed if client.drops_at > state.params.stopped_at() => {
-            let lag = client.drops_at.minus(state.params.stopped_at());
+        Entry::Removed if moment.now < client.drops_at => Label::note("ejected it", anchor),
+        Entry::Removed if client.drops_at > moment.params.stopped_at() => {
+            let lag = client.drops_at.minus(moment.params.stopped_at());
             Label::new(format!("updated {} late", format::duration(lag)), anchor, Tone::Red)
         }
         Entry::Removed => Label::note("up to date", anchor),
@@ -188,7 +195,7 @@ fn client(
     // Until the client has copied the registry's change, that copy is still to come.
     let route = layout.lookup(row);
     let anchor = route.point_at(0.5).offset(9.0, 0.0);
-    let (link, label) = if state.is_registered() || state.now >= client.drops_at {
+    let (link, label) = if moment.is_registered() || moment.now >= client.drops_at {
         (Link::arrow(route, REGISTRY), Label::new("copy", anchor, REGISTRY))
     } else {
         (Link::dashed_arrow(route, Tone::Gray), Label::note(format!("copy in {seconds} s"), anchor))
@@ -198,34 +205,34 @@ fn client(
 }
 
 /// Adds a client's wires to the instances that it calls, and its requests on them.
-fn wires(scene: &mut Scene, layout: Layout, state: &State<'_>, row: usize, client: Client) {
+fn wires(scene: &mut Scene, layout: Layout, moment: &Moment<'_>, row: usize, client: Client) {
     for slot in 0..LEAVING {
         scene.add(format!("wire/{row}/{slot}"), Link::wire(layout.wire(row, slot)));
     }
 
-    let is_calling = state.now < client.stops_calling_at();
+    let is_calling = moment.now < client.stops_calling_at();
     if is_calling {
         let route = layout.wire(row, LEAVING);
-        let link = match state.fault() {
+        let link = match moment.fault() {
             Some(_) => Link::lost(route),
-            None if state.is_registered() => Link::wire(route),
+            None if moment.is_registered() => Link::wire(route),
             None => Link::arrow(route, Tone::Green),
         };
         scene.add(format!("wire/{row}/{LEAVING}"), link);
     }
 
     // One arrow stands for all the retries, and goes with the client that is the last to refresh.
-    if is_calling && row + 1 == SAMPLES.len() && state.fault().is_some() && state.retried > 0 {
+    if is_calling && row + 1 == SAMPLES.len() && moment.fault().is_some() && moment.retried > 0 {
         let route = layout.wire(row, LEAVING - 1);
         scene.add("retry", Link::arrow(route, RETRY));
         let pills = [0.5, 0.65].map(|at| Pill::new("retry", route.point_at(at), RETRY).filled());
         scene.add_first_that_fits("retry/name", pills);
     }
 
-    for call in state.upcoming(TRIP).filter(|call| call.client == client.index) {
+    for call in moment.upcoming(TRIP).filter(|call| call.client == client.index) {
         // The first instances of the traced shutdown are in the slots with their own indexes.
         if call.instance < LEAVING || (call.instance == LEAVING && is_calling) {
-            let progress = 1.0 - call.span.start.minus(state.now).progress(Micros::ZERO, TRIP);
+            let progress = 1.0 - call.span.start.minus(moment.now).progress(Micros::ZERO, TRIP);
             let center = layout.wire(row, call.instance).point_at(0.05 + 0.85 * progress);
             let dot = Dot::new(center, layout.canvas.pick(4.5, 6.5), TRAFFIC).moving();
             scene.add(format!("request/{}", call.request), dot);

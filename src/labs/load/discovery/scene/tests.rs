@@ -50,11 +50,11 @@ fn stale_lists_lose_requests_unless_the_instance_drains() {
 fn a_client_calls_the_instance_until_the_scene_says_that_it_stops() {
     for link in ["refresh=3s", "refresh=3s;eject=on"] {
         let history = simulate(link);
-        let state = State::read(history.last(), Micros::ZERO);
+        let moment = Moment::read(history.last(), Micros::ZERO);
         let calls: Vec<_> =
-            state.upcoming(history.end()).filter(|call| call.instance == FIRST_TO_LEAVE).collect();
+            moment.upcoming(history.end()).filter(|call| call.instance == FIRST_TO_LEAVE).collect();
 
-        for client in &state.clients {
+        for client in &moment.clients {
             let last = calls.iter().rfind(|call| call.client == client.index).unwrap().span.start;
             let stop = client.stops_calling_at();
             // Each client calls Stock C once per second.
@@ -67,13 +67,13 @@ fn a_client_calls_the_instance_until_the_scene_says_that_it_stops() {
 fn a_later_shutdown_shows_its_own_ejections() {
     let history = simulate("refresh=2s;replace=2;eject=on;timing=random");
     for at in [3_100, 3_400, 3_800].map(Micros::from_millis) {
-        let state = State::read(history.last(), at);
-        let times = state.clients.iter().filter_map(|client| client.ejects_at);
+        let moment = Moment::read(history.last(), at);
+        let times = moment.clients.iter().filter_map(|client| client.ejects_at);
         let events = history.last().recording().events_until(at).iter();
         let recorded = events
             .filter(|event| matches!(event.change, Change::Ejected(_)))
-            .filter(|event| event.node.instance == state.instances[LEAVING]);
-        assert_eq!(times.filter(|&time| time <= state.now).count(), recorded.count());
+            .filter(|event| event.node.instance == moment.instances[LEAVING]);
+        assert_eq!(times.filter(|&time| time <= moment.now).count(), recorded.count());
     }
 }
 

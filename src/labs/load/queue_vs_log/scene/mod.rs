@@ -18,8 +18,8 @@ use hb_sim::prose::machine_letter;
 use hb_sim::{History, Micros};
 
 use self::layout::Layout;
+use super::moment::{Activity, System};
 use super::outcome::Outcome;
-use super::system::{Activity, System};
 use super::world::DURATION;
 use super::{Model, QueueVsLog, names};
 

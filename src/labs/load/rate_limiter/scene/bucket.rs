@@ -4,8 +4,8 @@ use hb_diagram::scene::{Dot, Label, Link, Mark, Point, Rect, Route, Scene, Tone}
 use hb_service_lab::scene::Stage;
 
 use super::{LIMITER, REQUEST, TOKEN, count_tone, wording};
+use crate::rate_limiter::moment::{Allowance, Moment};
 use crate::rate_limiter::params::Algorithm;
-use crate::rate_limiter::state::{Allowance, State};
 
 /// Places for a number of round things, in rows from the bottom up.
 struct Slots {
@@ -38,18 +38,18 @@ impl Slots {
 }
 
 /// Adds the bucket in `bounds`, above its count and its rate.
-pub(super) fn draw(scene: &mut Scene, bounds: Rect, state: &State<'_>, allowance: &Allowance) {
-    let verb = if state.algorithm == Algorithm::TokenBucket {
+pub(super) fn draw(scene: &mut Scene, bounds: Rect, moment: &Moment<'_>, allowance: &Allowance) {
+    let verb = if moment.algorithm == Algorithm::TokenBucket {
         tokens(scene, bounds, allowance);
         "refills"
     } else {
-        backlog(scene, bounds, state, allowance);
+        backlog(scene, bounds, moment, allowance);
         "releases"
     };
 
-    let count = wording::count(state, allowance);
-    let rate = format!("{verb} {} per second", state.share);
-    scene.add("bucket/count", Label::new(count, bounds.below(15.0), count_tone(state, allowance)));
+    let count = wording::count(moment, allowance);
+    let rate = format!("{verb} {} per second", moment.share);
+    scene.add("bucket/count", Label::new(count, bounds.below(15.0), count_tone(moment, allowance)));
     scene.add("bucket/rate", Label::note(rate, bounds.below(32.0)));
 }
 
@@ -89,9 +89,9 @@ fn tokens(scene: &mut Scene, bounds: Rect, allowance: &Allowance) {
 }
 
 /// Adds the requests that are waiting, from the one that leaves next.
-fn backlog(scene: &mut Scene, bounds: Rect, state: &State<'_>, allowance: &Allowance) {
+fn backlog(scene: &mut Scene, bounds: Rect, moment: &Moment<'_>, allowance: &Allowance) {
     let slots = bucket(scene, bounds, allowance.size, LIMITER);
-    let waiting = state.snapshot.attempts.iter().filter(|attempt| attempt.stage == Stage::Queued);
+    let waiting = moment.snapshot.attempts.iter().filter(|attempt| attempt.stage == Stage::Queued);
     for (index, attempt) in waiting.enumerate() {
         scene.add(&attempt.key, slots.dot(index, REQUEST));
     }

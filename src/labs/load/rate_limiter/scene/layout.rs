@@ -2,8 +2,8 @@
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 
+use crate::rate_limiter::moment::Moment;
 use crate::rate_limiter::params::Counting;
-use crate::rate_limiter::state::State;
 
 /// Returns the size of the client and the API, and the greatest size of a gateway.
 fn icon_size(canvas: Canvas) -> f64 {
@@ -28,8 +28,8 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    pub fn new(canvas: Canvas, state: &State<'_>) -> Self {
-        let is_alone = state.has_one_gateway();
+    pub fn new(canvas: Canvas, moment: &Moment<'_>) -> Self {
+        let is_alone = moment.has_one_gateway();
         let center = if is_alone {
             Point::new(canvas.bounds().center().x, canvas.pick(52.0, 84.0))
         } else {
@@ -43,7 +43,7 @@ impl Layout {
         let store =
             Rect::around(Point::new(center.x, canvas.pick(26.0, 30.0)), store_size, store_size);
 
-        let has_bucket = is_alone && state.has_bucket();
+        let has_bucket = is_alone && moment.has_bucket();
         let bucket =
             canvas.pick(Rect::new(98.0, 128.0, 140.0, 66.0), Rect::new(32.0, 204.0, 150.0, 80.0));
         let timeline = match canvas {
@@ -59,8 +59,8 @@ impl Layout {
             client: endpoint(canvas.pick(34.0, 66.0)),
             api: endpoint(canvas.pick(302.0, 594.0)),
             column: Rect::around(center, 0.0, canvas.pick(168.0, 180.0)),
-            gateways: state.allowances.len(),
-            store: (!is_alone && state.counting == Counting::Shared).then_some(store),
+            gateways: moment.allowances.len(),
+            store: (!is_alone && moment.counting == Counting::Shared).then_some(store),
             bucket: has_bucket.then_some(bucket),
             timeline,
         }

@@ -19,9 +19,9 @@ use hb_sim::{History, Micros};
 
 use self::layout::Layout;
 use super::RateLimiter;
+use super::moment::{Allowance, Moment, TRIP, Verdict};
 use super::offers::{CLIENT_NODE, LIMITER_NODE, node_name};
 use super::params::Algorithm;
-use super::state::{Allowance, State, TRIP, Verdict};
 
 /// The color of the client, and of a request that awaits a decision.
 const REQUEST: Tone = Tone::Blue;
@@ -36,22 +36,22 @@ const GAUGE: Icon = Icon::Pictogram(
 
 /// Draws the selected algorithm at `at`.
 pub fn draw(history: &History<ServiceWorld<RateLimiter>>, at: Micros, canvas: Canvas) -> Scene {
-    let state = State::read(history.last(), at.min(history.end()));
-    let layout = Layout::new(canvas, &state);
+    let moment = Moment::read(history.last(), at.min(history.end()));
+    let layout = Layout::new(canvas, &moment);
     let explanation = hb_service_lab::explain(history, at);
-    let mut scene = Scene::new(canvas, wording::description(&explanation, &state));
+    let mut scene = Scene::new(canvas, wording::description(&explanation, &moment));
 
-    endpoints(&mut scene, &layout, &state);
-    if let [allowance] = state.allowances.as_slice() {
-        limiter(&mut scene, &layout, &state);
+    endpoints(&mut scene, &layout, &moment);
+    if let [allowance] = moment.allowances.as_slice() {
+        limiter(&mut scene, &layout, &moment);
         if let Some(bounds) = layout.bucket {
-            bucket::draw(&mut scene, bounds, &state, allowance);
+            bucket::draw(&mut scene, bounds, &moment, allowance);
         }
     } else {
-        gateways(&mut scene, &layout, &state);
-        gateway_results(&mut scene, &layout, &state);
+        gateways(&mut scene, &layout, &moment);
+        gateway_results(&mut scene, &layout, &moment);
     }
-    requests(&mut scene, &layout, &state);
+    requests(&mut scene, &layout, &moment);
 
     let top = layout.store.unwrap_or(layout.gateway(0)).top;
     let limiters = Rect { top, ..layout.last_gateway() };
@@ -64,55 +64,55 @@ pub fn draw(history: &History<ServiceWorld<RateLimiter>>, at: Micros, canvas: Ca
         scene.add("callout", Callout::new(&text, layout.callout(), canvas.bounds().width()));
     }
     if let Some(bounds) = layout.timeline {
-        timeline::draw(&mut scene, bounds, &state);
+        timeline::draw(&mut scene, bounds, &moment);
     }
     scene
 }
 
 /// Returns what the selected algorithm has done with the requests so far.
 pub fn stats(history: &History<ServiceWorld<RateLimiter>>, at: Micros) -> Vec<Stat> {
-    let state = State::read(history.last(), at.min(history.end()));
-    let (_, peak_tone) = wording::verdict(&state);
+    let moment = Moment::read(history.last(), at.min(history.end()));
+    let (_, peak_tone) = wording::verdict(&moment);
     let stat = |label, count: usize, tone| {
         Stat::new(label, count.to_string(), if count > 0 { tone } else { Tone::Ink })
     };
     vec![
-        stat("Allowed", state.departures().count(), Tone::Ink),
-        stat("Rejected", state.rejected(), Tone::Ink),
-        stat("Most in one second", state.peak.requests, peak_tone),
+        stat("Allowed", moment.departures().count(), Tone::Ink),
+        stat("Rejected", moment.rejected(), Tone::Ink),
+        stat("Most in one second", moment.peak.requests, peak_tone),
     ]
 }
 
 /// Returns the color of an allowance's count, which is red while it rejects requests.
-fn count_tone(state: &State<'_>, allowance: &Allowance) -> Tone {
+fn count_tone(moment: &Moment<'_>, allowance: &Allowance) -> Tone {
     if allowance.left == 0 {
         return Tone::Red;
     }
 
-    match state.algorithm {
+    match moment.algorithm {
         Algorithm::TokenBucket => TOKEN,
         _ => LIMITER,
     }
 }
 
 /// Adds the client, and the API, which is red if too many requests have reached it.
-fn endpoints(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
+fn endpoints(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
     scene.add("client", Actor::new(Icon::Person, layout.client, REQUEST));
     scene.add("client/name", Label::name("Client", layout.client));
 
-    let tone = if state.verdict() == Verdict::OverLimit { Tone::Red } else { Tone::Gray };
+    let tone = if moment.verdict() == Verdict::OverLimit { Tone::Red } else { Tone::Gray };
     scene.add("api", Actor::new(Icon::Server, layout.api, tone));
     scene.add("api/name", Label::name("API", layout.api));
 }
 
 /// Adds a lone limiter, with the ways in, on, and back.
-fn limiter(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
+fn limiter(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
     let bounds = layout.gateway(0);
-    let rule = format!("Rate limit: {} per second", state.share);
+    let rule = format!("Rate limit: {} per second", moment.share);
     let size = layout.canvas.pick(14.0, 16.0);
     scene.add("limiter", Actor::new(GAUGE, bounds, LIMITER));
     scene.add("limiter/rule", Label::new(rule, bounds.above(size), LIMITER).size(size));
-    scene.add("limiter/name", Label::name(state.algorithm.label(), bounds));
+    scene.add("limiter/name", Label::name(moment.algorithm.label(), bounds));
 
     scene.add("inbound", Link::arrow(layout.inbound(0), REQUEST));
     scene.add("outbound", Link::arrow(layout.outbound(0), Tone::Green));
@@ -121,7 +121,7 @@ fn limiter(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
         scene.add("inbound/name", Label::new("requests", anchor, REQUEST));
     }
 
-    if state.rejected() > 0 {
+    if moment.rejected() > 0 {
         let route = layout.rejections();
         let anchor = route.point_at(0.6).offset(0.0, 14.0);
         scene.add("rejections", Link::dashed_arrow(route, Tone::Red));
@@ -130,19 +130,19 @@ fn limiter(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
 }
 
 /// Adds several gateways, each with its own count unless they share one.
-fn gateways(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
+fn gateways(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
     let corner = Point::new(layout.canvas.pick(8.0, 30.0), layout.canvas.pick(16.0, 24.0));
-    let name = Label::new(state.algorithm.label(), corner, Tone::Ink);
-    let rule = Label::note(format!("{} per second", state.limit), corner.offset(0.0, 18.0));
+    let name = Label::new(moment.algorithm.label(), corner, Tone::Ink);
+    let rule = Label::note(format!("{} per second", moment.limit), corner.offset(0.0, 18.0));
     scene.add("limiter/name", name.size(layout.canvas.pick(13.0, 16.0)).align(Align::Start));
     scene.add("limiter/rule", rule.align(Align::Start));
     scene.add("gateways", Label::name("Gateways", layout.last_gateway()));
 
     let count = |allowance, owner: Point| {
-        let text = wording::count(state, allowance);
-        Pill::new(text, owner.offset(4.0, 0.0), count_tone(state, allowance)).align(Align::Start)
+        let text = wording::count(moment, allowance);
+        Pill::new(text, owner.offset(4.0, 0.0), count_tone(moment, allowance)).align(Align::Start)
     };
-    for (index, allowance) in state.allowances.iter().enumerate() {
+    for (index, allowance) in moment.allowances.iter().enumerate() {
         let bounds = layout.gateway(index);
         scene.add(format!("gateway/{index}"), Actor::new(Icon::Server, bounds, LIMITER));
         scene.add(format!("inbound/{index}"), Link::wire(layout.inbound(index)));
@@ -152,13 +152,13 @@ fn gateways(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
         }
     }
 
-    if let Some((store, allowance)) = layout.store.zip(state.allowances.first()) {
+    if let Some((store, allowance)) = layout.store.zip(moment.allowances.first()) {
         scene.add("store", Actor::new(Icon::Component(Kind::Database), store, LIMITER));
-        let text = format!("Shared: {}", wording::count(state, allowance));
+        let text = format!("Shared: {}", wording::count(moment, allowance));
         let anchor = store.right_center().offset(6.0, 0.0);
         scene.add(
             "store/count",
-            Label::new(text, anchor, count_tone(state, allowance)).align(Align::Start),
+            Label::new(text, anchor, count_tone(moment, allowance)).align(Align::Start),
         );
 
         let bus = [store.bottom_center(), layout.last_gateway().top_center()];
@@ -167,14 +167,14 @@ fn gateways(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
 }
 
 /// Adds the count of rejected requests, and a warning under the API if too many have reached it.
-fn gateway_results(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
-    if state.rejected() > 0 {
-        let text = format!("{} rejected", state.rejected());
+fn gateway_results(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
+    if moment.rejected() > 0 {
+        let text = format!("{} rejected", moment.rejected());
         let anchor = Point::new(layout.client.left - 4.0, layout.client.bottom + 34.0);
         scene.add("rejected", Pill::new(text, anchor, Tone::Red).align(Align::Start));
     }
 
-    if state.verdict() == Verdict::OverLimit {
+    if moment.verdict() == Verdict::OverLimit {
         let pill = |anchor| Pill::new("✗ Too many", anchor, Tone::Red).filled();
         let centered = layout.api.below(31.0);
         let edge = Point::new(layout.canvas.bounds().right - 8.0, centered.y);
@@ -183,13 +183,13 @@ fn gateway_results(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
 }
 
 /// Adds each request that is arriving or going on to the API.
-fn requests(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
+fn requests(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
     // The dots shrink as the rate rises, so that they don't merge.
-    let per_wire = f64::from(state.rate) * TRIP.progress(Micros::ZERO, Micros::from_secs(1));
+    let per_wire = f64::from(moment.rate) * TRIP.progress(Micros::ZERO, Micros::from_secs(1));
     let wire = layout.client.right_center().distance_to(layout.api.left_center()) / 2.0;
     let radius = (0.16 * wire / per_wire).clamp(3.0, layout.canvas.pick(6.0, 9.0));
 
-    for attempt in &state.snapshot.attempts {
+    for attempt in &moment.snapshot.attempts {
         let Some(gateway) = attempt.span.node.map(|node| node.instance) else { continue };
         let (route, progress, tone) = match attempt.stage {
             Stage::Traveling(progress) => (layout.inbound(gateway), progress, REQUEST),

@@ -8,8 +8,8 @@ use hb_service_lab::scene::{crosses, crowd};
 use hb_sim::Micros;
 
 use super::{LIMITER, wording};
+use crate::rate_limiter::moment::{self, Moment, window_start};
 use crate::rate_limiter::params::Algorithm;
-use crate::rate_limiter::state::{self, State, window_start};
 use crate::rate_limiter::world::WINDOW;
 
 /// The height of the strip that holds a window's label.
@@ -36,16 +36,16 @@ struct Plot {
 
 impl Plot {
     /// Zooms in on the traffic, with columns that let the requests be about as large as they can.
-    fn new(bounds: Rect, state: &State<'_>) -> Self {
+    fn new(bounds: Rect, moment: &Moment<'_>) -> Self {
         let mut area = bounds.expanded(-PADDING);
-        if state.has_one_gateway() && !state.has_bucket() {
+        if moment.has_one_gateway() && !moment.has_bucket() {
             area.top = bounds.top + HEADING;
         }
 
         // Traffic that stays inside one window is shown in all of that window, and a run with no
         // requests shows the first window.
         let times: Vec<Micros> =
-            state::requests(state.snapshot.recording).map(|request| request.departed).collect();
+            moment::requests(moment.snapshot.recording).map(|request| request.departed).collect();
         let mut first = times.iter().min().copied().unwrap_or_default();
         let mut last = times.iter().max().copied().unwrap_or_default();
         if window_start(first) == window_start(last) {
@@ -53,15 +53,15 @@ impl Plot {
             last = Micros(first.0 + WINDOW.0 - 1);
         }
         // A sliding window needs room to be a whole second wide.
-        if state.algorithm == Algorithm::SlidingLog && state.has_one_gateway() {
+        if moment.algorithm == Algorithm::SlidingLog && moment.has_one_gateway() {
             first = first.min(last.minus(WINDOW));
         }
 
         // Stacking requests two deep halves the number of columns, and so on.
-        let places = f64::from(state.rate) * last.minus(first).0 as f64 / WINDOW.0 as f64;
+        let places = f64::from(moment.rate) * last.minus(first).0 as f64 / WINDOW.0 as f64;
         let squared_depth = places * area.height() / area.width();
         let depth = (1..).find(|&depth| f64::from(depth * (depth + 1)) > squared_depth);
-        let columns_per_window = state.rate.div_ceil(depth.unwrap_or(1)).into();
+        let columns_per_window = moment.rate.div_ceil(depth.unwrap_or(1)).into();
         let columns = column(first, columns_per_window)..column(last, columns_per_window) + 1;
 
         let mut heights = BTreeMap::<u64, u32>::new();
@@ -108,35 +108,35 @@ fn column(time: Micros, per_window: u64) -> u64 {
 }
 
 /// Adds the timeline, in `bounds`.
-pub(super) fn draw(scene: &mut Scene, bounds: Rect, state: &State<'_>) {
-    let plot = Plot::new(bounds, state);
-    if !shows_windows(state) {
+pub(super) fn draw(scene: &mut Scene, bounds: Rect, moment: &Moment<'_>) {
+    let plot = Plot::new(bounds, moment);
+    if !shows_windows(moment) {
         scene.add("timeline", Mark::area(bounds, 9.0, Tone::Gray));
-    } else if state.algorithm == Algorithm::SlidingLog {
-        sliding_window(scene, &plot, state);
+    } else if moment.algorithm == Algorithm::SlidingLog {
+        sliding_window(scene, &plot, moment);
     } else {
-        fixed_windows(scene, &plot, state);
+        fixed_windows(scene, &plot, moment);
     }
 
-    axis(scene, &plot, state);
-    requests(scene, &plot, state);
-    peak(scene, &plot, state);
+    axis(scene, &plot, moment);
+    requests(scene, &plot, moment);
+    peak(scene, &plot, moment);
 }
 
 /// Returns whether to draw windows. Before the first request, they would give away the outcome.
-fn shows_windows(state: &State<'_>) -> bool {
-    state.has_one_gateway() && !state.has_bucket() && !state.requests.is_empty()
+fn shows_windows(moment: &Moment<'_>) -> bool {
+    moment.has_one_gateway() && !moment.has_bucket() && !moment.requests.is_empty()
 }
 
 /// Adds a box for each whole second, with its count once it has begun.
-fn fixed_windows(scene: &mut Scene, plot: &Plot, state: &State<'_>) {
+fn fixed_windows(scene: &mut Scene, plot: &Plot, moment: &Moment<'_>) {
     let Range { start, end } = plot.columns;
     for index in start / plot.columns_per_window..end.div_ceil(plot.columns_per_window) {
         let start = Micros(index * WINDOW.0);
         let Some(bounds) = plot.band(start, start.plus(WINDOW)) else { continue };
 
         let name = format!("Window {}", index + 1);
-        let count = wording::window_count(state, start);
+        let count = wording::window_count(moment, start);
         let texts = match count {
             Some(count) => vec![format!("{name}: {count}"), count],
             None => vec![name],
@@ -146,15 +146,15 @@ fn fixed_windows(scene: &mut Scene, plot: &Plot, state: &State<'_>) {
 }
 
 /// Adds a box around the last second.
-fn sliding_window(scene: &mut Scene, plot: &Plot, state: &State<'_>) {
-    let at = state.snapshot.at;
+fn sliding_window(scene: &mut Scene, plot: &Plot, moment: &Moment<'_>) {
+    let at = moment.snapshot.at;
     let Some(bounds) = plot.band(at.minus(WINDOW), at) else { return };
-    let Some(allowance) = state.allowances.first() else { return };
+    let Some(allowance) = moment.allowances.first() else { return };
 
     // The box takes in all of the current request's column.
     let [_, edge] = plot.edges(at);
     let bounds = Rect { right: (edge + PADDING).min(plot.bounds.right), ..bounds };
-    let count = wording::count(state, allowance);
+    let count = wording::count(moment, allowance);
 
     let second = plot.x(WINDOW) - plot.x(Micros::ZERO);
     let title =
@@ -172,10 +172,10 @@ fn window(scene: &mut Scene, key: &str, bounds: Rect, texts: Vec<String>) {
 }
 
 /// Labels the whole seconds above the plot, and then its ends if there is room.
-fn axis(scene: &mut Scene, plot: &Plot, state: &State<'_>) {
+fn axis(scene: &mut Scene, plot: &Plot, moment: &Moment<'_>) {
     let Rect { left, right, top, .. } = plot.bounds;
     let y = top - 11.0;
-    let has_resets = shows_windows(state) && state.algorithm == Algorithm::FixedWindow;
+    let has_resets = shows_windows(moment) && moment.algorithm == Algorithm::FixedWindow;
 
     let Range { start, end } = plot.columns;
     for second in start / plot.columns_per_window + 1..end.div_ceil(plot.columns_per_window) {
@@ -199,7 +199,7 @@ fn axis(scene: &mut Scene, plot: &Plot, state: &State<'_>) {
 }
 
 /// Stacks the requests in columns: a dot for each that got through, then a cross for each rejected.
-fn requests(scene: &mut Scene, plot: &Plot, state: &State<'_>) {
+fn requests(scene: &mut Scene, plot: &Plot, moment: &Moment<'_>) {
     let floor = plot.area.center().y + plot.height / 2.0;
     let mut heights = BTreeMap::<u64, f64>::new();
     let mut stack = |time| {
@@ -210,25 +210,25 @@ fn requests(scene: &mut Scene, plot: &Plot, state: &State<'_>) {
     };
 
     let radius = 0.29 * plot.pitch;
-    scene.add("timeline/allowed", crowd(state.departures().map(&mut stack), radius, Tone::Green));
+    scene.add("timeline/allowed", crowd(moment.departures().map(&mut stack), radius, Tone::Green));
 
-    let rejected = state.requests.iter().filter(|request| !request.is_allowed);
+    let rejected = moment.requests.iter().filter(|request| !request.is_allowed);
     let centers = rejected.map(|request| stack(request.arrived));
     scene.add("timeline/rejected", crosses(centers, radius, Tone::Red));
 }
 
 /// Adds a bracket under the most requests that have got through within a second.
-fn peak(scene: &mut Scene, plot: &Plot, state: &State<'_>) {
-    let Some(last) = state.peak_departures().max() else { return };
-    let [left, _] = plot.edges(state.peak.start);
+fn peak(scene: &mut Scene, plot: &Plot, moment: &Moment<'_>) {
+    let Some(last) = moment.peak_departures().max() else { return };
+    let [left, _] = plot.edges(moment.peak.start);
     let [_, right] = plot.edges(last);
-    let (mark, tone) = wording::verdict(state);
+    let (mark, tone) = wording::verdict(moment);
     let bracket = format!("M{left:.1} {:.1}v6H{right:.1}v-6", plot.bounds.bottom + 5.0);
     scene.add("timeline/bracket", Mark::path(bracket, tone));
 
-    let length = wording::seconds(last.minus(state.peak.start).next());
-    let noun = if state.peak.requests == 1 { "request" } else { "requests" };
-    let text = format!("{mark}{} {noun} passed in {length}", state.peak.requests);
+    let length = wording::seconds(last.minus(moment.peak.start).next());
+    let noun = if moment.peak.requests == 1 { "request" } else { "requests" };
+    let text = format!("{mark}{} {noun} passed in {length}", moment.peak.requests);
     let y = plot.bounds.bottom + 25.0;
     let label = |x| Label::new(&text, Point::new(x, y), tone).size(14.0);
     let reach = label(0.0).bounds().right;

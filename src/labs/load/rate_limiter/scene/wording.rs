@@ -3,8 +3,8 @@
 use hb_diagram::scene::Tone;
 use hb_sim::{Explanation, Micros};
 
+use crate::rate_limiter::moment::{Allowance, Moment, Verdict, window_start};
 use crate::rate_limiter::params::Algorithm;
-use crate::rate_limiter::state::{Allowance, State, Verdict, window_start};
 
 /// Formats a duration in tenths of a second, rounded up so that a wait never reads as zero.
 pub(super) fn seconds(duration: Micros) -> String {
@@ -12,19 +12,21 @@ pub(super) fn seconds(duration: Micros) -> String {
 }
 
 /// Says how much of an allowance is used or left.
-pub(super) fn count(state: &State<'_>, allowance: &Allowance) -> String {
+pub(super) fn count(moment: &Moment<'_>, allowance: &Allowance) -> String {
     let Allowance { size, left, .. } = allowance;
-    match state.algorithm {
+    match moment.algorithm {
         Algorithm::TokenBucket => format!("{left} of {size} tokens"),
-        Algorithm::LeakyBucket if state.has_one_gateway() => format!("{} waiting", state.waiting()),
+        Algorithm::LeakyBucket if moment.has_one_gateway() => {
+            format!("{} waiting", moment.waiting())
+        }
         _ => format!("{} of {size} used", allowance.used()),
     }
 }
 
 /// Says what the fixed window that starts at `start` has counted, once it has begun.
-pub(super) fn window_count(state: &State<'_>, start: Micros) -> Option<String> {
-    let at = state.snapshot.at;
-    let allowance = state.allowances.first().filter(|_| start <= at)?;
+pub(super) fn window_count(moment: &Moment<'_>, start: Micros) -> Option<String> {
+    let at = moment.snapshot.at;
+    let allowance = moment.allowances.first().filter(|_| start <= at)?;
     let own = allowance.allowed_at.iter().filter(|&&time| window_start(time) == start).count();
 
     let carried_over = allowance.carried_over(at);
@@ -35,8 +37,8 @@ pub(super) fn window_count(state: &State<'_>, start: Micros) -> Option<String> {
 }
 
 /// Returns the mark and the color of the busiest second.
-pub(super) fn verdict(state: &State<'_>) -> (&'static str, Tone) {
-    match state.verdict() {
+pub(super) fn verdict(moment: &Moment<'_>) -> (&'static str, Tone) {
+    match moment.verdict() {
         Verdict::WithinLimit => ("✓ ", Tone::Green),
         Verdict::Burst => ("", super::TOKEN),
         Verdict::OverLimit => ("✗ ", Tone::Red),
@@ -44,8 +46,8 @@ pub(super) fn verdict(state: &State<'_>) -> (&'static str, Tone) {
 }
 
 /// Returns the scene's text equivalent.
-pub(super) fn description(explanation: &Explanation, state: &State<'_>) -> String {
-    let counts: Vec<String> = state.allowances.iter().map(|own| count(state, own)).collect();
+pub(super) fn description(explanation: &Explanation, moment: &Moment<'_>) -> String {
+    let counts: Vec<String> = moment.allowances.iter().map(|own| count(moment, own)).collect();
     let mut sentences = vec![
         explanation.headline.clone(),
         match counts.as_slice() {
@@ -54,9 +56,9 @@ pub(super) fn description(explanation: &Explanation, state: &State<'_>) -> Strin
         },
         format!(
             "So far, {} got through to the API, at most {} in one second, and {} got rejected.",
-            state.departures().count(),
-            state.peak.requests,
-            state.rejected()
+            moment.departures().count(),
+            moment.peak.requests,
+            moment.rejected()
         ),
     ];
     sentences.extend(explanation.callout.clone());

@@ -16,13 +16,13 @@ use hb_service_sim::Scope;
 use hb_sim::Micros;
 use leptos::prelude::*;
 
+use super::moment::{Moment, Verdict};
 use super::params::Algorithm;
-use super::state::{State, Verdict};
 use super::world::{Peak, WINDOW};
 use super::{RateLimiter, scene};
+use hb_service_lab::{Recording, ServiceWorld};
 use hb_service_views::lanes::{bars, legend};
 use hb_service_views::offer_sandbox;
-use hb_service_lab::{Recording, ServiceWorld};
 
 type World = ServiceWorld<RateLimiter>;
 
@@ -114,7 +114,7 @@ impl Lanes {
         let Peak { start, requests } = Peak::of(recording, now);
         let window = (requests > 0).then(|| above.bar((start, start.plus(WINDOW)), tallest));
         let is_intended = row == Algorithm::TokenBucket as usize
-            && State::of(world, Algorithm::TokenBucket, now).verdict() == Verdict::Burst;
+            && Moment::of(world, Algorithm::TokenBucket, now).verdict() == Verdict::Burst;
         let is_over = requests > world.params.limit() && !is_intended;
         let class = if is_over { "limiter-over" } else { "tick-label" };
 

@@ -1,7 +1,6 @@
 //! Users read through a cache, whose misses queue for a database's connections.
 
 mod layout;
-mod state;
 mod wording;
 
 use hb_diagram::Kind;
@@ -9,16 +8,16 @@ use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Cell, Group, Icon, Label, Link, Pill, Point, Rect, Route, Scene,
     Stat, Target, Timer, Tone,
 };
-use hb_service_sim::Counter;
 use hb_service_lab::scene::Instance;
 use hb_service_lab::{ServiceWorld, format};
+use hb_service_sim::Counter;
 use hb_sim::prose::format_thousands;
 use hb_sim::{Explanation, Micros, cast};
 
 use self::layout::{ARROW_GAP, LANES, Layout};
-use self::state::{Contents, State};
 use super::{CACHE, USER};
 use crate::cache::Caching;
+use crate::cache::moment::{Contents, Moment};
 use crate::cache::offers::{CACHE_NODE, DATABASE_NODE, USERS_NODE, node_name};
 use crate::cache::params;
 use crate::cache::world::{self, hit_ratio};
@@ -38,15 +37,15 @@ pub(super) fn draw(
     explanation: &Explanation,
     canvas: Canvas,
 ) -> Scene {
-    let state = State::read(world, at);
+    let moment = Moment::read(world, at);
     let layout = Layout::new(canvas);
-    let mut scene = Scene::new(canvas, wording::description(&state, explanation));
+    let mut scene = Scene::new(canvas, wording::description(&moment, explanation));
 
-    users(&mut scene, &layout, &state);
-    cache(&mut scene, &layout, &state);
-    entry(&mut scene, &layout, &state);
-    database(&mut scene, &layout, &state);
-    queries(&mut scene, &layout, &state);
+    users(&mut scene, &layout, &moment);
+    cache(&mut scene, &layout, &moment);
+    entry(&mut scene, &layout, &moment);
+    database(&mut scene, &layout, &moment);
+    queries(&mut scene, &layout, &moment);
 
     if let Some(text) = &explanation.callout {
         scene.add("callout", Callout::new(text, layout.callout, canvas.bounds().width()));
@@ -56,25 +55,25 @@ pub(super) fn draw(
 
 /// Returns the queries and the failures so far. With many keys, the hit ratio matters too.
 pub(super) fn stats(world: &ServiceWorld<Caching>, at: Micros) -> Vec<Stat> {
-    let state = State::read(world, at);
-    let failed = state.user_totals.failed();
+    let moment = Moment::read(world, at);
+    let failed = moment.user_totals.failed();
     let failed_tone = if failed > 0 { Tone::Red } else { Tone::Ink };
     let mut stats = vec![
-        Stat::new("Database queries", format_thousands(state.queries), Tone::Ink),
+        Stat::new("Database queries", format_thousands(moment.queries), Tone::Ink),
         Stat::new("Failed so far", format_thousands(failed), failed_tone),
     ];
 
-    if !state.has_one_key() {
-        let ratio = hit_ratio(&state.cache_totals).map_or_else(|| "–".to_owned(), format::percent);
+    if !moment.has_one_key() {
+        let ratio = hit_ratio(&moment.cache_totals).map_or_else(|| "–".to_owned(), format::percent);
         stats.push(Stat::new("Hit ratio so far", ratio, Tone::Ink));
     }
     stats
 }
 
 /// Adds the users, their reads, the replies to any hits, and how the users have fared.
-fn users(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
-    let latest = state.snapshot.latest(world::CACHE);
-    let has_hits = state.contents != Contents::Empty
+fn users(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
+    let latest = moment.snapshot.latest(world::CACHE);
+    let has_hits = moment.contents != Contents::Empty
         && latest.is_none_or(|stats| stats.count(Counter::Hits) > 0);
     let offset = if has_hits { REPLY_OFFSET } else { 0.0 };
     for lane in 0..LANES {
@@ -90,43 +89,43 @@ fn users(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
     let row = Rect { right: layout.user(LANES - 1).right, ..layout.user(0) };
     scene.add_target(Target::node(USERS_NODE, node_name(USERS_NODE), row.expanded(4.0)));
 
-    let noun = if state.config.get(params::WRITES) > 0 { "requests" } else { "reads" };
-    let text = format!("Users send {} {noun}/s", state.config.get(params::RATE));
+    let noun = if moment.config.get(params::WRITES) > 0 { "requests" } else { "reads" };
+    let text = format!("Users send {} {noun}/s", moment.config.get(params::RATE));
     let name = Label::new(text, layout.heading.left_center(), Tone::Ink);
     scene.add("users/name", name.size(layout.text_size()).align(Align::Start));
 
     let anchor = layout.heading.right_center();
-    if let Some(text) = wording::harm(state) {
+    if let Some(text) = wording::harm(moment) {
         scene.add("harm", Pill::new(text, anchor, Tone::Red).filled().align(Align::End));
     } else {
-        let (text, tone) = wording::waits(state);
+        let (text, tone) = wording::waits(moment);
         scene.add("waits", Pill::new(text, anchor, tone).align(Align::End));
     }
 }
 
 /// Adds the cache's box, icon, and name.
-fn cache(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
+fn cache(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
     let bounds = layout.cache;
-    let tone = if state.cache.condition().is_some() { Tone::Red } else { CACHE };
+    let tone = if moment.cache.condition().is_some() { Tone::Red } else { CACHE };
     scene.add("cache", Group { bounds, tone });
     scene.add_target(Target::node(CACHE_NODE, node_name(CACHE_NODE), bounds));
 
     let icon = Actor::new(Icon::Component(Kind::Cache), layout.cache_icon, tone);
-    scene.add("cache/icon", icon.fault(state.cache.fault()));
+    scene.add("cache/icon", icon.fault(moment.cache.fault()));
     let name =
         Label::new("Cache", layout.cache_icon.right_center().offset(TEXT_GAP, 0.0), Tone::Ink);
     scene.add("cache/name", name.size(layout.text_size()).align(Align::Start));
 }
 
 /// Adds what the cache holds, and how long that has left.
-fn entry(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
-    let Some(cache) = state.snapshot.recording.setup.design.caches.first() else { return };
-    let text = if state.has_one_key() {
+fn entry(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
+    let Some(cache) = moment.snapshot.recording.setup.design.caches.first() else { return };
+    let text = if moment.has_one_key() {
         "Bestsellers".to_owned()
     } else {
         format!("{} slots", format_thousands(cast(cache.capacity)))
     };
-    let cell = match state.contents {
+    let cell = match moment.contents {
         Contents::Fresh(_) => Cell::new(text, layout.entry, CACHE).filled(),
         Contents::Many(_) => Cell::new(text, layout.entry, CACHE),
         Contents::Stale => Cell::new(text, layout.entry, Tone::Gray),
@@ -135,10 +134,10 @@ fn entry(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
     };
     scene.add("entry", cell);
 
-    let Some((text, tone)) = wording::age(state) else { return };
+    let Some((text, tone)) = wording::age(moment) else { return };
     let mut start = layout.entry.right_center().offset(TEXT_GAP, 0.0);
-    if let Contents::Fresh(Some(left)) = state.contents {
-        let remaining = left.progress(Micros::ZERO, state.config.get(params::TTL));
+    if let Contents::Fresh(Some(left)) = moment.contents {
+        let remaining = left.progress(Micros::ZERO, moment.config.get(params::TTL));
         let center = start.offset(TIMER_RADIUS, 0.0);
         scene.add("entry/timer", Timer { center, radius: TIMER_RADIUS, remaining, tone });
         start = center.offset(TIMER_RADIUS + ARROW_GAP, 0.0);
@@ -148,22 +147,22 @@ fn entry(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
 }
 
 /// Adds the database, between its queue and its name.
-fn database(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
-    let Instance { busy, queued, .. } = state.database;
+fn database(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
+    let Instance { busy, queued, .. } = moment.database;
     let bounds = layout.database.server;
     let tone = match busy {
-        _ if queued > 0 || state.database.condition().is_some() => Tone::Red,
+        _ if queued > 0 || moment.database.condition().is_some() => Tone::Red,
         0 => Tone::Gray,
         _ => USER,
     };
     let actor = Actor::new(Icon::Component(Kind::Database), bounds, tone);
-    scene.add("database", actor.fault(state.database.fault()));
+    scene.add("database", actor.fault(moment.database.fault()));
     scene.add_target(layout.database.target(DATABASE_NODE, &node_name(DATABASE_NODE)));
 
     let size = layout.text_size();
     let start = bounds.right_center().offset(TEXT_GAP, -size / 2.0);
     let name = Label::new("Database", start, Tone::Ink);
-    let load = Label::new(wording::connections(state), start.offset(0.0, 1.3 * size), tone);
+    let load = Label::new(wording::connections(moment), start.offset(0.0, 1.3 * size), tone);
     scene.add("database/name", name.size(size).align(Align::Start));
     scene.add("connections", load.size(size).align(Align::Start));
 
@@ -174,19 +173,19 @@ fn database(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
 
         // The label has the total, so a full tube needs no count of the rest.
         let queued = queued.min(layout.database.capacity());
-        layout.database.draw_queue(scene, &Instance { queued, ..state.database.clone() }, true);
+        layout.database.draw_queue(scene, &Instance { queued, ..moment.database.clone() }, true);
     }
 }
 
 /// Adds an arrow for each unanswered query, up to one per lane.
-fn queries(scene: &mut Scene, layout: &Layout, state: &State<'_>) {
-    let Instance { busy, queued, .. } = state.database;
+fn queries(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
+    let Instance { busy, queued, .. } = moment.database;
     let exit = |lane| Point::new(layout.tag(lane).x, layout.cache.bottom);
     let count = (busy + queued).min(LANES);
     if count == 0 {
         let route = Route::straight(exit(LANES / 2), layout.door(LANES / 2));
         let note =
-            Label::note(wording::idle_link(state), route.point_at(0.5).offset(TEXT_GAP, 0.0));
+            Label::note(wording::idle_link(moment), route.point_at(0.5).offset(TEXT_GAP, 0.0));
         scene.add("misses", Link::idle(route));
         scene.add("misses/name", note.size(layout.text_size()).align(Align::Start));
         return;

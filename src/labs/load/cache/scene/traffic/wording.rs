@@ -1,13 +1,13 @@
 //! What the scene says.
 
 use hb_diagram::scene::Tone;
-use hb_service_sim::{AnomalyKind, Failure};
 use hb_service_lab::format;
+use hb_service_sim::{AnomalyKind, Failure};
 use hb_sim::Explanation;
 use hb_sim::prose::format_thousands;
 
 use super::WAITING;
-use super::state::{Contents, State};
+use crate::cache::moment::{Contents, Moment};
 use crate::cache::params;
 use crate::cache::world::waited;
 
@@ -15,35 +15,37 @@ use crate::cache::world::waited;
 const LOW_HIT_RATIO: f64 = 0.5;
 
 /// Says whether the users are waiting, or have had to.
-pub(super) fn waits(state: &State<'_>) -> (String, Tone) {
-    match waited(&state.cache_totals) {
+pub(super) fn waits(moment: &Moment<'_>) -> (String, Tone) {
+    match waited(&moment.cache_totals) {
         0 => ("✓ No waiting".to_owned(), Tone::Green),
-        _ if state.waiting > 0 => (format!("{} waiting", format_thousands(state.waiting)), WAITING),
+        _ if moment.waiting > 0 => {
+            (format!("{} waiting", format_thousands(moment.waiting)), WAITING)
+        }
         total => (format!("{} waited", format_thousands(total)), WAITING),
     }
 }
 
 /// Says what has gone wrong for the users, if anything has.
-pub(super) fn harm(state: &State<'_>) -> Option<String> {
-    let failed = state.user_totals.failed();
+pub(super) fn harm(moment: &Moment<'_>) -> Option<String> {
+    let failed = moment.user_totals.failed();
     if failed > 0 {
-        let all_timed_out = failed == state.user_totals.failed_with(Failure::Timeout);
+        let all_timed_out = failed == moment.user_totals.failed_with(Failure::Timeout);
         let verb = if all_timed_out { "timed out" } else { "failed" };
         Some(format!("✗ {} {verb}", format_thousands(failed)))
-    } else if state.has_seen(AnomalyKind::LostWrite) {
+    } else if moment.has_seen(AnomalyKind::LostWrite) {
         Some("✗ Lost writes".to_owned())
     } else {
-        state.has_seen(AnomalyKind::StaleRead).then(|| "✗ Stale reads".to_owned())
+        moment.has_seen(AnomalyKind::StaleRead).then(|| "✗ Stale reads".to_owned())
     }
 }
 
 /// Says how old the entry is, or how many reads hit.
-pub(super) fn age(state: &State<'_>) -> Option<(String, Tone)> {
-    if let Some(word) = state.cache.condition() {
+pub(super) fn age(moment: &Moment<'_>) -> Option<(String, Tone)> {
+    if let Some(word) = moment.cache.condition() {
         return Some((format!("✗ {}", hb_sim::capitalize(word)), Tone::Red));
     }
 
-    let (text, tone) = match state.contents {
+    let (text, tone) = match moment.contents {
         Contents::Fresh(None) => return None,
         Contents::Fresh(Some(left)) => {
             (format!("Expires in {} s", left.0.div_ceil(1_000_000).max(1)), super::CACHE)
@@ -60,28 +62,28 @@ pub(super) fn age(state: &State<'_>) -> Option<(String, Tone)> {
 }
 
 /// Labels the idle link to the database, which writes and refreshes use as well as misses.
-pub(super) fn idle_link(state: &State<'_>) -> &'static str {
+pub(super) fn idle_link(moment: &Moment<'_>) -> &'static str {
     let has_refreshes = matches!(
-        state.config.get(params::PROTECTION),
+        moment.config.get(params::PROTECTION),
         params::Protection::Revalidate | params::Protection::Xfetch
     );
-    let has_writes = state.config.get(params::WRITES) > 0;
+    let has_writes = moment.config.get(params::WRITES) > 0;
     if has_refreshes || has_writes { "no queries now" } else { "only on a miss" }
 }
 
 /// Says how busy the database's connections are.
-pub(super) fn connections(state: &State<'_>) -> String {
-    match state.database.condition() {
+pub(super) fn connections(moment: &Moment<'_>) -> String {
+    match moment.database.condition() {
         Some(word) => word.to_owned(),
-        None if state.database.busy == 0 => "idle".to_owned(),
-        None if state.database.queued > 0 => format!("✗ Full: {} running", state.database.busy),
-        None => format!("{} of {} busy", state.database.busy, state.connections()),
+        None if moment.database.busy == 0 => "idle".to_owned(),
+        None if moment.database.queued > 0 => format!("✗ Full: {} running", moment.database.busy),
+        None => format!("{} of {} busy", moment.database.busy, moment.connections()),
     }
 }
 
 /// Returns the scene's text equivalent.
-pub(super) fn description(state: &State<'_>, explanation: &Explanation) -> String {
-    let contents = match state.contents {
+pub(super) fn description(moment: &Moment<'_>, explanation: &Explanation) -> String {
+    let contents = match moment.contents {
         Contents::Fresh(_) => "It holds the bestseller list.".to_owned(),
         Contents::Stale => "It holds a stale copy of the bestseller list.".to_owned(),
         Contents::Expired => "Its entry has expired.".to_owned(),
@@ -92,13 +94,13 @@ pub(super) fn description(state: &State<'_>, explanation: &Explanation) -> Strin
     };
 
     let mut sentences = vec![explanation.headline.clone()];
-    sentences.extend(state.snapshot.recording.describe_faults(state.snapshot.at));
+    sentences.extend(moment.snapshot.recording.describe_faults(moment.snapshot.at));
     sentences.push(format!(
         "Users send {} requests per second to a cache. {contents} Of the database’s queries, there \
          are {} running and {} queued.",
-        state.config.get(params::RATE),
-        state.database.busy,
-        state.database.queued
+        moment.config.get(params::RATE),
+        moment.database.busy,
+        moment.database.queued
     ));
     sentences.extend(explanation.callout.clone());
     sentences.join(" ")

@@ -1,13 +1,13 @@
 //! What is true of the users, the cache, and the database, as of the latest reporting interval.
 
-use hb_service_sim::{AnomalyKind, Counter, Node, Scope, Stats};
 use hb_service_lab::ServiceWorld;
 use hb_service_lab::scene::{Instance, Snapshot};
+use hb_service_sim::{AnomalyKind, Counter, Node, Scope, Stats};
 use hb_sim::{Config, Micros};
 
-use crate::cache::Caching;
-use crate::cache::params::{self, Pattern, Protection};
-use crate::cache::world::{self, hit_ratio};
+use super::Caching;
+use super::params::{self, Pattern, Protection};
+use super::world::{self, hit_ratio};
 
 /// What most reads find in the cache.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -25,7 +25,7 @@ pub(super) enum Contents {
 }
 
 /// The system at one time.
-pub(super) struct State<'a> {
+pub(super) struct Moment<'a> {
     pub config: &'a Config,
     pub snapshot: Snapshot<'a>,
     pub contents: Contents,
@@ -41,7 +41,7 @@ pub(super) struct State<'a> {
     pub queries: u64,
 }
 
-impl<'a> State<'a> {
+impl<'a> Moment<'a> {
     /// Reads the run at `at`.
     pub fn read(world: &'a ServiceWorld<Caching>, at: Micros) -> Self {
         let config = &world.params.config;

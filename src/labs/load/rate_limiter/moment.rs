@@ -1,9 +1,9 @@
 //! What is true of the selected algorithm's limiters and requests at one time.
 
-use hb_service_sim::LimiterConfig;
-use hb_service_sim::policy::limiter::Limiter;
 use hb_service_lab::scene::Snapshot;
 use hb_service_lab::{Recording, ServiceWorld};
+use hb_service_sim::LimiterConfig;
+use hb_service_sim::policy::limiter::Limiter;
 use hb_sim::{Micros, cast};
 
 use super::RateLimiter;
@@ -65,7 +65,7 @@ pub(super) enum Verdict {
 }
 
 /// The system at one time.
-pub(super) struct State<'a> {
+pub(super) struct Moment<'a> {
     pub snapshot: Snapshot<'a>,
     pub algorithm: Algorithm,
     pub counting: Counting,
@@ -86,7 +86,7 @@ pub(super) struct State<'a> {
     pub peak: Peak,
 }
 
-impl<'a> State<'a> {
+impl<'a> Moment<'a> {
     /// Reads the run at `at`.
     pub fn read(world: &'a ServiceWorld<RateLimiter>, at: Micros) -> Self {
         Self::of(world, world.params.config.get(params::ALGORITHM), at)

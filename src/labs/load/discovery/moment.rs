@@ -4,8 +4,8 @@
 //! are shifted back to match. The requests that are drawn are always those of the first.
 
 use hb_diagram::scene::Fault;
-use hb_service_sim::{FaultKind, Scope, Span};
 use hb_service_lab::Recording;
+use hb_service_sim::{FaultKind, Scope, Span};
 use hb_sim::{Micros, cast};
 
 use super::world::{ATTEMPTS, CLIENTS, FIRST_TO_LEAVE, START, STOCK, TIMEOUT};
@@ -32,7 +32,7 @@ impl Client {
 }
 
 /// The system at one time.
-pub(super) struct State<'a> {
+pub(super) struct Moment<'a> {
     pub params: &'a Params,
     recording: &'a Recording,
     /// The faults in effect on the leaving instance.
@@ -53,7 +53,7 @@ pub(super) struct State<'a> {
     pub retried: u64,
 }
 
-impl<'a> State<'a> {
+impl<'a> Moment<'a> {
     /// Reads the run at `at`.
     pub fn read(world: &'a Discovery, at: Micros) -> Self {
         let params = &world.params;

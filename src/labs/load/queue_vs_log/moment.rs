@@ -1,7 +1,7 @@
 //! Reads what is true of one system at one moment. Messages, orders, and workers count from 0.
 
-use hb_service_sim::{Ack, Change, FaultKind, Node};
 use hb_service_lab::Recording;
+use hb_service_sim::{Ack, Change, FaultKind, Node};
 use hb_sim::Micros;
 
 use super::deliveries::{Delivery, Progress, Status};
