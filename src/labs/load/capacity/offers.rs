@@ -82,7 +82,8 @@ fn load(config: &Config, node: u16) -> Option<Estimate> {
 
 #[cfg(test)]
 mod tests {
-    use hb_sim::offer::Effect;
+    use hb_diagram::scene::Canvas;
+    use hb_test_support::accept;
 
     use super::*;
     use crate::capacity::{Capacity, LAB, scene};
@@ -94,8 +95,8 @@ mod tests {
         for scenario in LAB.scenarios {
             let link = format!("scenario={}", scenario.id);
             let run = parse_run(&link);
-            let scene =
-                scene::draw(&simulate(&link), run.cursor, hb_diagram::scene::Canvas::Narrow);
+            let history = simulate(&link);
+            let scene = scene::draw(&history, run.cursor.min(history.end()), Canvas::Narrow);
 
             assert!(!scene.targets().is_empty(), "{link}");
             for target in scene.targets() {
@@ -111,11 +112,8 @@ mod tests {
             (AUDIENCE, "Have no peak", "peak=1"),
             (FIRST_LOAD + 2, "Handle 3.6 TB per machine", "restore-time=2"),
         ] {
-            let offers = for_selection(&parse_run(""), ActionTarget::Node(node));
-            let offer = offers.into_iter().find(|offer| offer.label == label).unwrap();
-            assert!(
-                matches!(offer.effect, Effect::Rerun(run) if run.same_history(&parse_run(link)))
-            );
+            let changed = accept(&parse_run(""), ActionTarget::Node(node), label);
+            assert!(changed.same_history(&parse_run(link)), "{label}");
         }
     }
 }

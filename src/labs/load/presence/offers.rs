@@ -75,7 +75,8 @@ pub fn for_selection(run: &Run, selection: ActionTarget) -> Vec<Offer> {
 
 #[cfg(test)]
 mod tests {
-    use hb_sim::offer::Effect;
+    use hb_diagram::scene::Canvas;
+    use hb_test_support::accept;
 
     use super::*;
     use crate::presence::{LAB, Presence, scene};
@@ -87,8 +88,8 @@ mod tests {
         for scenario in LAB.scenarios {
             let link = format!("scenario={}", scenario.id);
             let run = parse_run(&link);
-            let scene =
-                scene::draw(&simulate(&link), run.cursor, hb_diagram::scene::Canvas::Narrow);
+            let history = simulate(&link);
+            let scene = scene::draw(&history, run.cursor.min(history.end()), Canvas::Narrow);
 
             assert!(!scene.targets().is_empty(), "{link}");
             for target in scene.targets() {
@@ -104,11 +105,8 @@ mod tests {
             (SURVIVORS, "Resume sessions", "resume=on"),
             (QUEUE, "Never time out", "login-timeout=0ms"),
         ] {
-            let offers = for_selection(&parse_run(""), ActionTarget::Node(node));
-            let offer = offers.into_iter().find(|offer| offer.label == label).unwrap();
-            assert!(
-                matches!(offer.effect, Effect::Rerun(run) if run.same_history(&parse_run(link)))
-            );
+            let changed = accept(&parse_run(""), ActionTarget::Node(node), label);
+            assert!(changed.same_history(&parse_run(link)), "{label}");
         }
     }
 }

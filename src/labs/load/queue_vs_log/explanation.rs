@@ -2,6 +2,7 @@
 
 use hb_service_lab::format::duration;
 use hb_sim::Explanation;
+use hb_sim::prose::count_of;
 
 use super::deliveries::Progress;
 use super::outcome::{Finding, Outcome, Setback};
@@ -81,16 +82,13 @@ impl Progress {
     /// Lists what went wrong, in a few words each.
     fn problems(&self) -> Vec<String> {
         let duplicates = self.duplicates() as u64;
-        let counts = [
-            (duplicates, if duplicates == 1 { "duplicate" } else { "duplicates" }),
-            (self.dead_letters, "dead-lettered"),
+        let problems = [
+            self.reordering(),
+            (self.lost > 0).then(|| names::losses(self.model, self.lost)),
+            (duplicates > 0).then(|| count_of(duplicates, "duplicate")),
+            (self.dead_letters > 0).then(|| format!("{} dead-lettered", self.dead_letters)),
         ];
-        let counts = counts
-            .into_iter()
-            .filter(|&(count, _)| count > 0)
-            .map(|(count, what)| format!("{count} {what}"));
-        let losses = (self.lost > 0).then(|| names::losses(self.model, self.lost));
-        self.reordering().into_iter().chain(losses).chain(counts).collect()
+        problems.into_iter().flatten().collect()
     }
 
     /// Says how far processing has come.

@@ -105,8 +105,8 @@ mod tests {
 
     #[test]
     fn only_changes_are_offered() {
-        let offers = offers(&parse_run("gateways=5"), ActionTarget::Node(LIMITER_NODE));
-        let labels = Vec::from_iter(offers.into_iter().map(|offer| offer.label));
+        let labels =
+            hb_test_support::labels(&parse_run("gateways=5"), ActionTarget::Node(LIMITER_NODE));
         assert_eq!(labels, ["Remove a gateway", "Split the limit", "Share one count"]);
     }
 }

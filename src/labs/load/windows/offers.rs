@@ -79,7 +79,8 @@ fn move_arrival(run: &Run, index: usize, shift: i64) -> Option<Offer> {
 
 #[cfg(test)]
 mod tests {
-    use hb_sim::offer::Effect;
+    use hb_diagram::scene::Canvas;
+    use hb_test_support::accept;
 
     use super::*;
     use crate::windows::{LAB, Windows, scene};
@@ -91,8 +92,8 @@ mod tests {
         for scenario in LAB.scenarios {
             let link = format!("scenario={}", scenario.id);
             let run = parse_run(&link);
-            let scene =
-                scene::draw(&simulate(&link), run.cursor, hb_diagram::scene::Canvas::Narrow);
+            let history = simulate(&link);
+            let scene = scene::draw(&history, run.cursor.min(history.end()), Canvas::Narrow);
 
             assert!(!scene.targets().is_empty(), "{link}");
             for target in scene.targets() {
@@ -108,11 +109,8 @@ mod tests {
             (WINDOWS, "Allow 300 s of lateness", "scenario=corrected"),
             (FIRST_PHONE + 6, "Deliver the 9 earlier by 180 s", "input=7:9:86:319"),
         ] {
-            let offers = for_selection(&parse_run(""), ActionTarget::Node(node));
-            let offer = offers.into_iter().find(|offer| offer.label == label).unwrap();
-            assert!(
-                matches!(offer.effect, Effect::Rerun(run) if run.same_history(&parse_run(link)))
-            );
+            let changed = accept(&parse_run(""), ActionTarget::Node(node), label);
+            assert!(changed.same_history(&parse_run(link)), "{label}");
         }
     }
 }

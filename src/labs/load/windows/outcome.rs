@@ -35,7 +35,7 @@ pub(super) enum Highlight {
 impl Outcome {
     /// Reads the run up to `at`.
     pub fn at(history: &History<Windows>, at: Micros) -> Self {
-        Self::of(&Moment::new(&history.world_at(at), at.min(history.end())))
+        Self::of(&Moment::new(&history.world_at(at), at))
     }
 
     /// Like [`Self::at`], for a moment that has already been read.

@@ -19,7 +19,6 @@ const CACHE: Tone = Tone::Purple;
 /// Draws the system at `at`.
 pub fn draw(history: &History<ServiceWorld<Caching>>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.last();
-    let at = at.min(history.end());
     let explanation = hb_service_lab::explain(history, at);
     let replays = world.params.replays(world.recording(), at);
     match world.params.sequence.as_ref().zip(replays) {
@@ -33,7 +32,6 @@ pub fn draw(history: &History<ServiceWorld<Caching>>, at: Micros, canvas: Canvas
 /// Returns what has become of the requests so far.
 pub fn stats(history: &History<ServiceWorld<Caching>>, at: Micros) -> Vec<Stat> {
     let world = history.last();
-    let at = at.min(history.end());
     match world.params.replays(world.recording(), at) {
         Some(replays) => slots::stats(&replays),
         None => traffic::stats(world, at),

@@ -57,7 +57,8 @@ fn coalescing_spares_the_database_and_a_stale_copy_spares_the_users_too() {
 
 #[test]
 fn a_sequence_shows_each_caches_hits_and_victim() {
-    let scene = draw(&simulate("scenario=shop"), Micros::END, Canvas::Narrow);
+    let history = simulate("scenario=shop");
+    let scene = draw(&history, history.end(), Canvas::Narrow);
     assert_eq!(scene.text_of("cache/0/hits").unwrap(), "10 of 19 hit");
     assert_eq!(scene.text_of("cache/0/victim").unwrap(), "Next to evict: desk");
     assert_eq!(scene.text_of("cache/1/hits").unwrap(), "8 of 19 hit");

@@ -13,7 +13,7 @@ mod traffic;
 use hb_diagram::scene::{
     Actor, Callout, Canvas, Icon, Label, Point, Rect, Scene, Stat, Target, Tone,
 };
-use hb_sim::prose::format_thousands;
+use hb_sim::prose::{count_of, format_thousands};
 use hb_sim::{History, Micros};
 
 use super::estimate::{Estimate, Role, format_number, rate};
@@ -27,7 +27,7 @@ const USERS: Tone = Tone::Purple;
 
 /// Draws the estimates that are computed by `at`.
 pub fn draw(history: &History<Capacity>, at: Micros, canvas: Canvas) -> Scene {
-    let world = history.world_at(at.min(history.end()));
+    let world = history.world_at(at);
     let explanation = Outcome::at(history, at).explain();
     let mut sentences =
         vec![explanation.headline, format!("The service has {}.", world.audience())];
@@ -52,7 +52,7 @@ pub fn draw(history: &History<Capacity>, at: Micros, canvas: Canvas) -> Scene {
 
 /// Returns the fleet's utilization if there is a fleet, and otherwise the bottleneck.
 pub fn stats(history: &History<Capacity>, at: Micros) -> Vec<Stat> {
-    let world = history.world_at(at.min(history.end()));
+    let world = history.world_at(at);
     if let Some(servers_per_zone) = world.servers_per_zone() {
         let servers = u64::from(servers_per_zone) * fleet::ZONES.len() as u64;
         let busy = world
@@ -86,10 +86,7 @@ pub fn stats(history: &History<Capacity>, at: Micros) -> Vec<Stat> {
 }
 
 fn machine_count(count: u64) -> String {
-    match count {
-        1 => "1 machine".to_owned(),
-        _ => format!("{} machines", format_thousands(count)),
-    }
+    count_of(count, "machine")
 }
 
 fn text_size(canvas: Canvas) -> f64 {

@@ -8,7 +8,8 @@ use crate::capacity::LAB;
 hb_test_support::lab_helpers!(Capacity);
 
 fn scene_at(link: &str, at: Micros) -> Scene {
-    draw(&simulate(link), at, Canvas::Wide)
+    let history = simulate(link);
+    draw(&history, at.min(history.end()), Canvas::Wide)
 }
 
 #[test]

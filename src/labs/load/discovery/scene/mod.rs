@@ -34,7 +34,6 @@ const TRIP: Micros = Micros::from_secs(1);
 
 /// Draws two of the clients and three of the instances at `at`.
 pub fn draw(history: &History<Discovery>, at: Micros, canvas: Canvas) -> Scene {
-    let at = at.min(history.end());
     let moment = Moment::read(history.last(), at);
     let explanation = hb_service_lab::explain(history, at);
     let layout = Layout { canvas };
@@ -57,7 +56,7 @@ pub fn draw(history: &History<Discovery>, at: Micros, canvas: Canvas) -> Scene {
 /// Returns how many clients call the leaving instance, the retries so far (or the registry's load,
 /// if clients don't retry), and the lost requests.
 pub fn stats(history: &History<Discovery>, at: Micros) -> Vec<Stat> {
-    let moment = Moment::read(history.last(), at.min(history.end()));
+    let moment = Moment::read(history.last(), at);
     let callers = format!("{} of {CLIENTS}", moment.callers_at(moment.now));
     let stat = |label, count: u64, tone| {
         Stat::new(label, format_thousands(count), if count > 0 { tone } else { Tone::Ink })

@@ -10,7 +10,8 @@ use crate::discovery::world::FIRST_TO_LEAVE;
 hb_test_support::lab_helpers!(Discovery);
 
 fn scene_at(link: &str, seconds: u64) -> Scene {
-    draw(&simulate(link), Micros::from_secs(seconds), Canvas::Wide)
+    let history = simulate(link);
+    draw(&history, Micros::from_secs(seconds).min(history.end()), Canvas::Wide)
 }
 
 #[test]

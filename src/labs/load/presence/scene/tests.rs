@@ -8,7 +8,8 @@ use crate::presence::LAB;
 hb_test_support::lab_helpers!(Presence);
 
 fn final_scene(link: &str) -> Scene {
-    draw(&simulate(link), Micros::END, Canvas::Wide)
+    let history = simulate(link);
+    draw(&history, history.end(), Canvas::Wide)
 }
 
 #[test]
@@ -56,7 +57,8 @@ fn a_short_timeout_marks_a_user_in_a_tunnel_offline() {
 
 #[test]
 fn updates_are_counted_without_a_grace_period() {
-    let stats = stats(&simulate("scenario=update-storm"), Micros::END);
+    let history = simulate("scenario=update-storm");
+    let stats = stats(&history, history.end());
     assert_eq!(stats.last().unwrap().value, "1,000,000");
 }
 

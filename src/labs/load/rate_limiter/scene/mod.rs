@@ -36,7 +36,7 @@ const GAUGE: Icon = Icon::Pictogram(
 
 /// Draws the selected algorithm at `at`.
 pub fn draw(history: &History<ServiceWorld<RateLimiter>>, at: Micros, canvas: Canvas) -> Scene {
-    let moment = Moment::read(history.last(), at.min(history.end()));
+    let moment = Moment::read(history.last(), at);
     let layout = Layout::new(canvas, &moment);
     let explanation = hb_service_lab::explain(history, at);
     let mut scene = Scene::new(canvas, wording::description(&explanation, &moment));
@@ -71,7 +71,7 @@ pub fn draw(history: &History<ServiceWorld<RateLimiter>>, at: Micros, canvas: Ca
 
 /// Returns what the selected algorithm has done with the requests so far.
 pub fn stats(history: &History<ServiceWorld<RateLimiter>>, at: Micros) -> Vec<Stat> {
-    let moment = Moment::read(history.last(), at.min(history.end()));
+    let moment = Moment::read(history.last(), at);
     let (_, peak_tone) = wording::verdict(&moment);
     let stat = |label, count: usize, tone| {
         Stat::new(label, count.to_string(), if count > 0 { tone } else { Tone::Ink })

@@ -6,6 +6,7 @@ use std::ops::Range;
 use hb_diagram::scene::{Align, Group, Label, Mark, Point, Rect, Scene, Tone};
 use hb_service_lab::scene::{crosses, crowd};
 use hb_sim::Micros;
+use hb_sim::prose::count_of;
 
 use super::{LIMITER, wording};
 use crate::rate_limiter::moment::{self, Moment, window_start};
@@ -227,8 +228,8 @@ fn peak(scene: &mut Scene, plot: &Plot, moment: &Moment<'_>) {
     scene.add("timeline/bracket", Mark::path(bracket, tone));
 
     let length = wording::seconds(last.minus(moment.peak.start).next());
-    let noun = if moment.peak.requests == 1 { "request" } else { "requests" };
-    let text = format!("{mark}{} {noun} passed in {length}", moment.peak.requests);
+    let text =
+        format!("{mark}{} passed in {length}", count_of(moment.peak.requests as u64, "request"));
     let y = plot.bounds.bottom + 25.0;
     let label = |x| Label::new(&text, Point::new(x, y), tone).size(14.0);
     let reach = label(0.0).bounds().right;

@@ -6,7 +6,8 @@ use crate::trace_detective::LAB;
 hb_test_support::lab_helpers!(World);
 
 fn final_scene(link: &str) -> Scene {
-    draw(&simulate(link), Micros::END, Canvas::Wide)
+    let history = simulate(link);
+    draw(&history, history.end(), Canvas::Wide)
 }
 
 fn assert_fits(scene: &Scene, link: &str) {
@@ -53,7 +54,7 @@ fn the_dashboard_appears_only_at_the_end() {
     assert_eq!(draw(&history, Micros::ZERO, Canvas::Wide).text_of("dashboard"), None);
 
     for canvas in Canvas::ALL {
-        let scene = draw(&history, Micros::END, canvas);
+        let scene = draw(&history, history.end(), canvas);
         assert_fits(&scene, link);
         assert!(scene.text_of("dashboard").unwrap().ends_with("48% busy"));
         assert_eq!(scene.text_of("instance/4/busy").unwrap(), "100%");
@@ -63,7 +64,8 @@ fn the_dashboard_appears_only_at_the_end() {
 #[test]
 fn splitting_the_hot_key_empties_the_queue() {
     let link = "scenario=pager;heatmap=on";
-    let before = draw(&simulate(link), Micros::END, Canvas::Narrow);
+    let history = simulate(link);
+    let before = draw(&history, history.end(), Canvas::Narrow);
     assert_fits(&before, link);
     assert!(before.description().contains("Stock E is overloaded"));
 

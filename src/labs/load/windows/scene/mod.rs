@@ -36,7 +36,7 @@ const SIGNED_COIN_SCALE: f64 = 0.75;
 /// Draws the windows, the dashboard, and the score that matters most as of `at`.
 pub fn draw(history: &History<Windows>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.world_at(at);
-    let moment = Moment::new(&world, at.min(history.end()));
+    let moment = Moment::new(&world, at);
 
     // The whole run sets the axis and the dashboard's columns, so that they hold still.
     let mut columns: Vec<Span> = history.last().rows().iter().map(|row| row.span).collect();
@@ -77,7 +77,7 @@ pub fn draw(history: &History<Windows>, at: Micros, canvas: Canvas) -> Scene {
 /// Returns the time, when the first sum was sent, and how many points were dropped, as of `at`.
 pub fn stats(history: &History<Windows>, at: Micros) -> Vec<Stat> {
     let world = history.world_at(at);
-    let now = Moment::new(&world, at.min(history.end())).now;
+    let now = Moment::new(&world, at).now;
     let first_sum = world.operator().panes.first().map(|pane| format_hms(pane.at));
     let dropped: i64 = world.dropped().iter().map(|score| score.points).sum();
 

@@ -8,7 +8,8 @@ use crate::windows::LAB;
 hb_test_support::lab_helpers!(Windows);
 
 fn text(link: &str, key: &str) -> Option<String> {
-    draw(&simulate(link), parse_run(link).cursor, Canvas::Wide).text_of(key)
+    let history = simulate(link);
+    draw(&history, parse_run(link).cursor.min(history.end()), Canvas::Wide).text_of(key)
 }
 
 #[test]
@@ -85,7 +86,8 @@ fn a_merged_session_is_outdated_unless_it_is_retracted() {
 
 #[test]
 fn crowded_windows_keep_their_numbers_on_a_phone() {
-    let scene = draw(&simulate("kind=sliding;lateness=150s"), Micros::END, Canvas::Narrow);
+    let history = simulate("kind=sliding;lateness=150s");
+    let scene = draw(&history, history.end(), Canvas::Narrow);
     assert_eq!(scene.text_of("window/0/240/score/6/points").unwrap(), "9");
     assert_eq!(scene.text_of("value/0/note").unwrap(), "not 14");
 }
@@ -98,7 +100,8 @@ fn a_sliding_window_is_named_by_its_whole_span() {
         ("60s", Canvas::Wide, ["12:02", "to 12:04"]),
         ("60s", Canvas::Narrow, [":02–", ":04"]),
     ] {
-        let scene = draw(&simulate(&format!("kind=sliding;size={size}")), Micros::END, canvas);
+        let history = simulate(&format!("kind=sliding;size={size}"));
+        let scene = draw(&history, history.end(), canvas);
         assert_eq!(["name/240/0", "name/240/1"].map(|key| scene.text_of(key).unwrap()), expected);
     }
 }
