@@ -6,19 +6,19 @@
 mod fleet;
 mod loads;
 mod rack;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod traffic;
 
-use hb_diagram::scene::{
-    Actor, Callout, Canvas, Icon, Label, Point, Rect, Scene, Stat, Target, Tone,
-};
-use hb_sim::prose::{count_of, format_thousands};
+use hb_diagram::scene::{Actor, Callout, Canvas, Icon, Label, Point, Rect, Scene, Target, Tone};
+use hb_sim::prose::count_of;
 use hb_sim::{History, Micros};
 
-use super::estimate::{Estimate, Role, format_number, rate};
+pub use self::stats::stats;
+use super::estimate::format_number;
 use super::outcome::Outcome;
-use super::world::{describe_estimate, largest};
+use super::world::describe_estimate;
 use super::{Capacity, offers};
 
 const UNKNOWN: &str = "–";
@@ -48,41 +48,6 @@ pub fn draw(history: &History<Capacity>, at: Micros, canvas: Canvas) -> Scene {
         scene.add_first_that_fits("callout", [callout(&text, canvas, &world)]);
     }
     scene
-}
-
-/// Returns the fleet's utilization if there is a fleet, and otherwise the bottleneck.
-pub fn stats(history: &History<Capacity>, at: Micros) -> Vec<Stat> {
-    let world = history.world_at(at);
-    if let Some(servers_per_zone) = world.servers_per_zone() {
-        let servers = u64::from(servers_per_zone) * fleet::ZONES.len() as u64;
-        let busy = world
-            .computed_result(Role::AllZones)
-            .map_or(UNKNOWN.to_owned(), |load| load.to_string());
-        return vec![
-            Stat::new("Servers", format_thousands(servers), Tone::Ink),
-            Stat::new("Busy with three zones", busy, Tone::Ink),
-        ];
-    }
-
-    if let Some(load) = world.only_load()
-        && let Some(capacity) = load.per_machine
-    {
-        return vec![
-            Stat::new("Traffic", rate(load.result), USERS),
-            Stat::new("One machine handles", rate(capacity), Tone::Blue),
-        ];
-    }
-
-    let needed = world.computed().iter().filter(|estimate| !estimate.is_rejected);
-    let total: u64 = needed.filter_map(Estimate::machines).sum();
-    let total = if total == 0 { UNKNOWN.to_owned() } else { format_thousands(total) };
-    let bottleneck =
-        largest(world.computed()).filter(|load| world.is_sized() && load.machines() > Some(1));
-    let total_label = if world.is_sized() { "Total machines" } else { "Machines so far" };
-    vec![
-        Stat::new(total_label, total, Tone::Ink),
-        Stat::new("Bottleneck", bottleneck.map_or(UNKNOWN, |load| load.name), loads::BOTTLENECK),
-    ]
 }
 
 fn machine_count(count: u64) -> String {

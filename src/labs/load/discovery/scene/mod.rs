@@ -2,24 +2,24 @@
 //! left it.
 
 mod layout;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod wording;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Cell, Dot, Icon, Label, Link, Pill, Rect, Scene, Stat, Target,
-    Tone,
+    Actor, Align, Callout, Canvas, Cell, Dot, Icon, Label, Link, Pill, Rect, Scene, Target, Tone,
 };
 use hb_service_lab::format;
-use hb_sim::prose::{format_thousands, machine_letter};
+use hb_sim::prose::machine_letter;
 use hb_sim::{History, Micros};
 
 use self::layout::{Holder, Layout};
+pub use self::stats::stats;
 use super::Discovery;
 use super::moment::{Client, LEAVING, Moment};
 use super::offers::{CLIENTS_NODE, REGISTRY_NODE, instance_node, node_name};
-use super::params::Retries;
 use super::world::CLIENTS;
 
 const REGISTRY: Tone = Tone::Purple;
@@ -51,28 +51,6 @@ pub fn draw(history: &History<Discovery>, at: Micros, canvas: Canvas) -> Scene {
         scene.add("callout", Callout::new(&text, layout.callout(), canvas.bounds().width()));
     }
     scene
-}
-
-/// Returns how many clients call the leaving instance, the retries so far (or the registry's load,
-/// if clients don't retry), and the lost requests.
-pub fn stats(history: &History<Discovery>, at: Micros) -> Vec<Stat> {
-    let moment = Moment::read(history.last(), at);
-    let callers = format!("{} of {CLIENTS}", moment.callers_at(moment.now));
-    let stat = |label, count: u64, tone| {
-        Stat::new(label, format_thousands(count), if count > 0 { tone } else { Tone::Ink })
-    };
-    let cost = match moment.params.retries {
-        Retries::None => {
-            let rate = format!("{}/s", format::number(moment.params.lookup_rate()));
-            Stat::new("Registry lookups", rate, Tone::Ink)
-        }
-        Retries::Refused | Retries::All => stat("Retried", moment.retried, RETRY),
-    };
-    vec![
-        Stat::new(format!("Clients calling {}", wording::leaving(&moment)), callers, Tone::Ink),
-        cost,
-        stat("Lost requests", moment.lost, Tone::Red),
-    ]
 }
 
 fn target(node: u16, icon: Rect) -> Target {

@@ -5,23 +5,22 @@ mod broker;
 mod layout;
 mod message;
 mod results;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod wording;
 
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Fault, Icon, Label, Mark, Part, Point, Rect, Scene, Stat,
-    Target, Tone,
+    Actor, Align, Callout, Canvas, Fault, Icon, Label, Mark, Part, Point, Rect, Scene, Target, Tone,
 };
-use hb_service_lab::format::duration;
 use hb_sim::prose::machine_letter;
 use hb_sim::{History, Micros};
 
 use self::layout::Layout;
+pub use self::stats::stats;
 use super::moment::{Activity, System};
 use super::outcome::Outcome;
-use super::world::DURATION;
-use super::{Model, QueueVsLog, names};
+use super::{QueueVsLog, names};
 
 /// The color of the workers.
 const MACHINE: Tone = Tone::Gold;
@@ -66,30 +65,6 @@ pub fn draw(history: &History<QueueVsLog>, at: Micros, canvas: Canvas) -> Scene 
         scene.add_first_that_fits(key, wordings);
     }
     scene
-}
-
-/// Returns how far each system has come, and the time if there is room for it.
-pub fn stats(history: &History<QueueVsLog>, at: Micros) -> Vec<Stat> {
-    let systems = System::all(history.last(), at);
-    let mut stats = Vec::new();
-    if systems.len() < 3 {
-        let seconds = at.min(DURATION).0 / 1_000_000;
-        stats.push(Stat::new("Time", format!("{seconds} s"), Tone::Ink));
-    }
-
-    for system in &systems {
-        let lost = system.progress.lost;
-        let value = match system.progress.finished_at() {
-            Some(_) if system.model() == Model::Topic && lost > 0 => {
-                names::losses(Model::Topic, lost)
-            }
-            Some(finished) => format!("all by {}", duration(finished)),
-            None => format!("{} of {}", system.progress.processed(), system.params.messages),
-        };
-        let subject = if systems.len() == 1 { "Messages" } else { system.model().name() };
-        stats.push(Stat::new(format!("{subject} processed"), value, Tone::Ink));
-    }
-    stats
 }
 
 /// Text that is added after everything else, in the first of its wordings that has room.

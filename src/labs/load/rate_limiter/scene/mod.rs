@@ -3,6 +3,7 @@
 
 mod bucket;
 mod layout;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod timeline;
@@ -10,14 +11,15 @@ mod wording;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Align, Callout, Canvas, Dot, Icon, Label, Link, Mark, Pill, Point, Rect, Scene, Stat,
-    Target, Tone,
+    Actor, Align, Callout, Canvas, Dot, Icon, Label, Link, Mark, Pill, Point, Rect, Scene, Target,
+    Tone,
 };
 use hb_service_lab::ServiceWorld;
 use hb_service_lab::scene::Stage;
 use hb_sim::{History, Micros};
 
 use self::layout::Layout;
+pub use self::stats::stats;
 use super::RateLimiter;
 use super::moment::{Allowance, Moment, TRIP, Verdict};
 use super::offers::{CLIENT_NODE, LIMITER_NODE, node_name};
@@ -67,20 +69,6 @@ pub fn draw(history: &History<ServiceWorld<RateLimiter>>, at: Micros, canvas: Ca
         timeline::draw(&mut scene, bounds, &moment);
     }
     scene
-}
-
-/// Returns what the selected algorithm has done with the requests so far.
-pub fn stats(history: &History<ServiceWorld<RateLimiter>>, at: Micros) -> Vec<Stat> {
-    let moment = Moment::read(history.last(), at);
-    let (_, peak_tone) = wording::verdict(&moment);
-    let stat = |label, count: usize, tone| {
-        Stat::new(label, count.to_string(), if count > 0 { tone } else { Tone::Ink })
-    };
-    vec![
-        stat("Allowed", moment.departures().count(), Tone::Ink),
-        stat("Rejected", moment.rejected(), Tone::Ink),
-        stat("Most in one second", moment.peak.requests, peak_tone),
-    ]
 }
 
 /// Returns the color of an allowance's count, which is red while it rejects requests.

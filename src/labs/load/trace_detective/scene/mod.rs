@@ -6,23 +6,23 @@
 mod close_up;
 mod gap;
 mod icons;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod waterfall;
 mod wording;
 
-use hb_diagram::scene::{Callout, Canvas, Point, Rect, Scene, Stat, Target, Tone};
+use hb_diagram::scene::{Callout, Canvas, Point, Rect, Scene, Target};
 use hb_service_sim::Trace;
-use hb_service_lab::format::{duration, percent};
 use hb_sim::{History, Micros};
 
 use self::close_up::CloseUp;
 use self::gap::Gap;
+pub use self::stats::stats;
 use self::waterfall::Waterfall;
 use super::checkout::Checkout;
 use super::offers;
-use super::params::{HEATMAP, METRICS, PERCENTILE, Suspect};
-use super::telemetry::latency;
+use super::params::{PERCENTILE, Suspect};
 use super::world::{World, telemetry};
 
 /// Draws the checkout at the selected percentile. In the chapter's incident, opening the heatmap
@@ -49,26 +49,6 @@ pub fn draw(history: &History<World>, at: Micros, canvas: Canvas) -> Scene {
         scene.add("callout", callout(&text, canvas));
     }
     scene
-}
-
-/// Returns the selected checkout's latency, and how many of the others went wrong.
-pub fn stats(history: &History<World>, _at: Micros) -> Vec<Stat> {
-    let world = history.last();
-    let telemetry = telemetry(world);
-    let trace = telemetry.checkout(world.params.config.get(PERCENTILE));
-    let root = trace.and_then(|trace| trace.spans.first());
-
-    let selected = root.map_or_else(|| "–".to_owned(), |root| duration(latency(root)));
-    let mut shown = vec![Stat::new("This checkout", selected, Tone::Ink)];
-
-    // The chapter starts with one checkout, and only later compares it with the others.
-    let config = &world.params.config;
-    if config.get(HEATMAP) || config.get(METRICS) || !world.params.is_from_chapter() {
-        let slow = percent(telemetry.slow_share());
-        let failed = percent(telemetry.failed_share());
-        shown.push(Stat::new("Recent checkouts", format!("{slow} slow, {failed} fail"), Tone::Ink));
-    }
-    shown
 }
 
 /// Draws any one checkout, such as the one that is attached to the alert. It has no callout, which

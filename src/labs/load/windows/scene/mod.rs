@@ -4,17 +4,19 @@
 
 mod dashboard;
 mod layout;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod wording;
 
 use hb_diagram::scene::{
     Align, Callout, Canvas, Dot, Label, Link, Mark, PhoneFrame, Point, Rect, Route, Scene, Sign,
-    Stat, Symbol, Target, Tone,
+    Symbol, Target, Tone,
 };
 use hb_sim::{History, Micros, cast};
 
 use self::layout::{Layout, TAPER};
+pub use self::stats::stats;
 use super::moment::{Focus, Moment};
 use super::operator::Phase;
 use super::outcome::Outcome;
@@ -72,24 +74,6 @@ pub fn draw(history: &History<Windows>, at: Micros, canvas: Canvas) -> Scene {
     }
     painter.watermark();
     painter.scene
-}
-
-/// Returns the time, when the first sum was sent, and how many points were dropped, as of `at`.
-pub fn stats(history: &History<Windows>, at: Micros) -> Vec<Stat> {
-    let world = history.world_at(at);
-    let now = Moment::new(&world, at).now;
-    let first_sum = world.operator().panes.first().map(|pane| format_hms(pane.at));
-    let dropped: i64 = world.dropped().iter().map(|score| score.points).sum();
-
-    vec![
-        Stat::new("Time now", format_hms(now), Tone::Ink),
-        Stat::new("First sum sent at", first_sum.unwrap_or_else(|| "–".to_owned()), Tone::Ink),
-        Stat::new(
-            "Points dropped",
-            dropped.to_string(),
-            if dropped > 0 { Tone::Red } else { Tone::Ink },
-        ),
-    ]
 }
 
 /// Adds the parts of one moment to a scene.

@@ -1,0 +1,34 @@
+//! The numbers under the scene.
+
+use hb_diagram::scene::{Stat, Tone};
+use hb_service_lab::format;
+use hb_sim::prose::format_thousands;
+use hb_sim::{History, Micros};
+
+use super::{RETRY, wording};
+use crate::discovery::Discovery;
+use crate::discovery::moment::Moment;
+use crate::discovery::params::Retries;
+use crate::discovery::world::CLIENTS;
+
+/// Returns how many clients call the leaving instance, the retries so far (or the registry's load,
+/// if clients don't retry), and the lost requests.
+pub fn stats(history: &History<Discovery>, at: Micros) -> Vec<Stat> {
+    let moment = Moment::read(history.last(), at);
+    let callers = format!("{} of {CLIENTS}", moment.callers_at(moment.now));
+    let stat = |label, count: u64, tone| {
+        Stat::new(label, format_thousands(count), if count > 0 { tone } else { Tone::Ink })
+    };
+    let cost = match moment.params.retries {
+        Retries::None => {
+            let rate = format!("{}/s", format::number(moment.params.lookup_rate()));
+            Stat::new("Registry lookups", rate, Tone::Ink)
+        }
+        Retries::Refused | Retries::All => stat("Retried", moment.retried, RETRY),
+    };
+    vec![
+        Stat::new(format!("Clients calling {}", wording::leaving(&moment)), callers, Tone::Ink),
+        cost,
+        stat("Lost requests", moment.lost, Tone::Red),
+    ]
+}
