@@ -40,7 +40,7 @@ pub async fn select_visualization(session: &Session, lab: &str, visualization: &
     session.set(&format!("#lab-{lab} [data-set=view]"), visualization).await;
     let is_rendered = format!(
         "(frame => !frame.hidden \
-         && frame.childElementCount > 0)\
+         && frame.childElementCount > 0 && !frame.querySelector('.lab-view-status'))\
          (document.querySelector(\"#lab-{lab} [data-view='{visualization}']\"))"
     );
     session

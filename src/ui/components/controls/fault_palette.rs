@@ -83,10 +83,10 @@ fn fault_groups(lab: &'static Lab) -> Vec<(&'static str, Vec<&'static ActionKind
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::player::playback::Player;
-    use hb_sim::protocol::sample::Greeting;
+    use crate::player::playback::Playback;
     use hb_sim::protocol::sample::LAB;
-    use hb_sim::protocol::{Cluster, faults};
+    use hb_sim::protocol::sample::LAB;
+    use hb_sim::protocol::faults;
 
     #[test]
     fn every_fault_is_in_exactly_one_group() {

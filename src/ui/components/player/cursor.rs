@@ -137,8 +137,8 @@ fn clamp_to_run(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::player::playback::Player;
-    use hb_sim::protocol::{Cluster, sample::Greeting};
+    use crate::player::playback::Playback;
+    use hb_sim::protocol::sample::LAB;
 
     /// Advances 10 simulated microseconds per millisecond.
     const TRAJECTORY: Trajectory = Trajectory {
