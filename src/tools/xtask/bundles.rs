@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use anyhow::Result;
 use xshell::{Shell, cmd};
 
+use crate::chunks::{self, Group};
 use crate::files::{self, root, target_dir};
 use crate::process::{join, run_silently, step};
 use crate::scripts;
@@ -19,6 +20,8 @@ struct Bundle {
     name: &'static str,
     /// Whether it is split into a shared module and chunks.
     split: bool,
+    /// The groups of chunks that have a file for what they share.
+    groups: &'static [Group],
     /// The Cargo profile of a release build.
     release_profile: &'static str,
     /// The `wasm-opt` level of a release build. For views, `-Os` compresses better than `-Oz`.
@@ -26,13 +29,28 @@ struct Bundle {
 }
 
 const PAGE: Bundle =
-    Bundle { name: "page", split: true, release_profile: "release", opt_level: "-Os" };
-const LABS: Bundle =
-    Bundle { name: "labs", split: true, release_profile: "release", opt_level: "-Os" };
-const WORKER: Bundle =
-    Bundle { name: "worker", split: true, release_profile: "worker", opt_level: "-O3" };
-const SEARCH: Bundle =
-    Bundle { name: "search", split: false, release_profile: "worker", opt_level: "-Oz" };
+    Bundle { name: "page", split: true, groups: &[], release_profile: "release", opt_level: "-Os" };
+const LABS: Bundle = Bundle {
+    name: "labs",
+    split: true,
+    groups: chunks::LABS,
+    release_profile: "release",
+    opt_level: "-Os",
+};
+const WORKER: Bundle = Bundle {
+    name: "worker",
+    split: true,
+    groups: chunks::WORKER,
+    release_profile: "worker",
+    opt_level: "-O3",
+};
+const SEARCH: Bundle = Bundle {
+    name: "search",
+    split: false,
+    groups: &[],
+    release_profile: "worker",
+    opt_level: "-Oz",
+};
 
 /// Builds all bundles, and returns the directory that holds them.
 pub fn build(profile: Profile) -> Result<PathBuf> {
@@ -103,45 +121,6 @@ pub fn add_lazy_bundles(profile: Profile, dir: &Path) -> Result<()> {
     )
 }
 
-/// Returns the groups of chunks that have a file for what they share, smallest first, as our patch
-/// of `wasm-split` reads them. Each contains the one before it. What no group covers is loaded with
-/// every chunk.
-fn split_groups(sh: &Shell) -> Result<String> {
-    let labs = |topic: &str| -> Result<Vec<String>> {
-        let mut folders = sh.read_dir(root().join("src/labs").join(topic))?;
-        folders.retain(|folder| folder.join("declaration.rs").exists());
-        Ok(folders.iter().filter_map(|lab| Some(lab.file_name()?.to_str()?.to_owned())).collect())
-    };
-
-    // These know the design challenges' rules.
-    let designs = Vec::from(["editor", "design_import"].map(str::to_owned));
-
-    // These use the service simulator.
-    let services = [labs("load")?, designs.clone(), vec!["design_job".to_owned()]].concat();
-
-    let mut all = services.clone();
-    for topic in ["foundations", "data", "consensus", "transactions"] {
-        all.extend(labs(topic)?);
-    }
-    all.extend(
-        ["exercise", "lesson", "workbench", "code_tests", "history_check"].map(str::to_owned),
-    );
-
-    // Most readers drag their first slider on the home page or in one of four lessons, so those
-    // load only what they use.
-    let without = |excluded: &[&str]| {
-        let chunks = all.iter().map(String::as_str).filter(|chunk| !excluded.contains(chunk));
-        Vec::from_iter(chunks).join(",")
-    };
-    let groups = [
-        designs.join(","),
-        services.join(","),
-        without(&["clock_skew", "quorum", "hash_ring", "saga", "lesson"]),
-        without(&["clock_skew"]),
-    ];
-    Ok(groups.join(";"))
-}
-
 impl Bundle {
     /// Returns the path of the module that Cargo compiles.
     fn module(self, profile: Profile) -> PathBuf {
@@ -200,7 +179,9 @@ impl Bundle {
         }
 
         let split = cmd!(sh, "wasm-split-cli --target web --out-name {name} {module} {out}");
-        run_silently(split.env("WASM_SPLIT_GROUPS", split_groups(sh)?))?;
+        run_silently(
+            split.env("WASM_SPLIT_GROUPS", chunks::groups(self.groups, &fs::read(module)?)?),
+        )?;
 
         let shared = out.join(format!("{name}.wasm"));
         let options = ["--target", "web", "--keep-lld-exports"];

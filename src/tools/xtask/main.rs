@@ -9,6 +9,7 @@
 mod bench;
 mod bundles;
 mod checks;
+mod chunks;
 mod files;
 mod process;
 mod release;
