@@ -54,6 +54,24 @@ fn no_crate_depends_on_a_higher_layer() {
 }
 
 #[test]
+fn nothing_below_the_ui_depends_on_a_browser() {
+    const BROWSER_CRATES: [&str; 5] = ["leptos", "web-sys", "js-sys", "wasm-bindgen", "gloo"];
+    let workspace = MetadataCommand::new().no_deps().exec().unwrap();
+    let layers = ["src/core", "src/labs"].map(|layer| hb_tests::repo_root().join(layer));
+
+    let mut packages = workspace.packages;
+    packages.retain(|package| layers.iter().any(|layer| package.manifest_path.starts_with(layer)));
+    assert!(packages.iter().any(|package| package.name == "hb-labs-data"));
+
+    for package in packages {
+        for dependency in &package.dependencies {
+            let needs_browser = BROWSER_CRATES.iter().any(|name| dependency.name.starts_with(name));
+            assert!(!needs_browser, "{} depends on {}", package.name, dependency.name);
+        }
+    }
+}
+
+#[test]
 fn every_file_has_a_module_comment() {
     for (path, text) in sources(&hb_tests::repo_root().join("src")) {
         assert!(text.starts_with("//! "), "{}", path.display());
@@ -96,14 +114,22 @@ fn no_string_has_a_chapter_number() {
     }
 }
 
+/// The files that every lab has.
+const LAB_FILES: [&str; 9] = ["declaration.rs", "params.rs", "outcome.rs", "explanation.rs", "invariants.rs", "scene/mod.rs", "views.rs", "tests.rs", "random_tests.rs"];
+/// Other names for `moment.rs`, `outcome.rs`, and `metrics.rs`.
+const SYNONYMS: [&str; 5] = ["story.rs", "state.rs", "scene/moment.rs", "report.rs", "summary.rs"];
+
 #[test]
 fn every_lab_has_the_standard_layout() {
     for lab in LABS {
         let dir = lab_dir(lab);
-        for file in ["declaration.rs", "params.rs", "scene/mod.rs", "tests.rs", "view/mod.rs"] {
+        for file in LAB_FILES {
             assert!(dir.join(file).exists(), "{} has no {file}; see docs/adding-a-lab.md", lab.id);
         }
         for (path, text) in sources(&dir) {
+ let is_synonym = SYNONYMS.iter().any(|name| path.ends_with(name));
+ assert!(!is_synonym, "rename {}; see docs/explanations.md", path.display());
+
             for (code, file) in [
                 ("Scenario::new(", "declaration.rs"),
                 ("impl World for", "world.rs"),
