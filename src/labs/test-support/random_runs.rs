@@ -330,7 +330,8 @@ impl<W: World> SceneTest<W> {
         let mut context = Context::new(run, history.clone());
 
         let mut random = Random::stream(run.seed, history.event_count() as u64);
-        let moments = (0..MOMENTS).map(|_| moment_after(history.as_ref(), Micros::ZERO, &mut random));
+        let moments =
+            (0..MOMENTS).map(|_| moment_after(history.as_ref(), Micros::ZERO, &mut random));
         let times = moments.chain([Micros::ZERO, run.cursor, Micros::END]);
 
         let mut callout = CalloutUse::Unneeded;

@@ -182,7 +182,8 @@ impl Chart {
         for (index, value) in ticks.into_iter().enumerate() {
             let foot = Point::new(self.x(value), bottom);
             lines.push([foot, foot.offset(0.0, GAP)]);
-            let label = Label::note((self.x.format)(value), foot.offset(0.0, GAP + ROW_HEIGHT / 2.0));
+            let label =
+                Label::note((self.x.format)(value), foot.offset(0.0, GAP + ROW_HEIGHT / 2.0));
             scene.add_first_that_fits(format!("{key} x {index}"), [label]);
         }
         scene.add(format!("{key} x axis"), Mark::lines(lines, Tone::Gray).width(1.0));

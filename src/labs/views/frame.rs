@@ -131,7 +131,8 @@ impl Context {
         let slot = TypeId::of::<F>();
         let cache = || self.cache.lock().unwrap_or_else(PoisonError::into_inner);
         let entry = cache().get(&slot).cloned();
-        if let Some((known, result)) = entry.as_ref().and_then(|entry| entry.downcast_ref::<(K, Arc<T>)>())
+        if let Some((known, result)) =
+            entry.as_ref().and_then(|entry| entry.downcast_ref::<(K, Arc<T>)>())
             && *known == key
         {
             return Arc::clone(result);

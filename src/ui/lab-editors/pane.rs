@@ -41,7 +41,10 @@ impl Pane {
     }
 
     /// Sets [`Self::summary`].
-    pub fn with_summary(self, summary: impl Fn() -> Option<String> + Send + Sync + 'static) -> Self {
+    pub fn with_summary(
+        self,
+        summary: impl Fn() -> Option<String> + Send + Sync + 'static,
+    ) -> Self {
         Self { summary: Signal::derive(summary), ..self }
     }
 }

@@ -30,7 +30,12 @@ fn buttons(state: LabState, offers: Query<Vec<Offer>>) -> AnyView {
     (move || has_offers.get().then(|| offer_buttons(state.playback, offers, class))).into_any()
 }
 
-fn options(state: LabState, view_id: &'static str, label: &'static str, items: Query<Vec<String>>) -> AnyView {
+fn options(
+    state: LabState,
+    view_id: &'static str,
+    label: &'static str,
+    items: Query<Vec<String>>,
+) -> AnyView {
     let items = Memo::new(move |_| items.get(&state.context.get()).unwrap_or_default());
     let has_choice = Memo::new(move |_| items.read().len() > 1);
     let selected = Memo::new(move |_| state.context.read().option);

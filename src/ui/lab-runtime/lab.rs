@@ -166,8 +166,10 @@ impl LabState {
     fn visualization(self, view: &View, editors: Editors) -> Visualization {
         let View { id, name, legend, hidden_controls, .. } = *view;
         let actions = self.playback.lab.actions;
-        let has_targets = id == View::SCENE && actions.iter().any(|kind| kind.target != TargetKind::None);
-        let hint = view.hint.or(has_targets.then_some("Select anything in the picture to act on it."));
+        let has_targets =
+            id == View::SCENE && actions.iter().any(|kind| kind.target != TargetKind::None);
+        let hint =
+            view.hint.or(has_targets.then_some("Select anything in the picture to act on it."));
         let keep_mounted = matches!(view.body, Body::Editor(_));
 
         let view = view.clone();

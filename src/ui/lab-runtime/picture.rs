@@ -25,9 +25,10 @@ pub fn view(state: LabState, view: &View, draw: Query<Scene, Canvas>) -> AnyView
 
     let is_live = state.placement != Placement::Still;
     let binding = is_live.then(|| binding(state, view));
-    let handles = view.handles.clone().filter(|_| is_live).map(|handles| {
-        Callback::new(move |canvas| handles_view(state, handles.clone(), canvas))
-    });
+    let handles =
+        view.handles.clone().filter(|_| is_live).map(|handles| {
+            Callback::new(move |canvas| handles_view(state, handles.clone(), canvas))
+        });
     view! { <SceneView draw stats binding handles /> }.into_any()
 }
 
@@ -79,7 +80,8 @@ fn handles_view(state: LabState, handles: Query<Vec<Handle>, Canvas>, canvas: Ca
 fn handle_view(playback: Playback, handle: Memo<Handle>) -> AnyView {
     let Handle { parameter, label, .. } = handle.get_untracked();
 
-    let value = Signal::derive(move || nearest_stop(&handle.read().stops, playback.value(parameter)));
+    let value =
+        Signal::derive(move || nearest_stop(&handle.read().stops, playback.value(parameter)));
     let value_text = Signal::derive(move || parameter.display(playback.value(parameter)));
     let drag_range = Signal::derive(move || {
         let handle = handle.read();

@@ -5,8 +5,6 @@ use leptos::prelude::*;
 #[cfg(feature = "ssr")]
 use crate::editors::InitialEditor;
 use crate::lab;
-use hb_lab_views::Playable;
-use hb_labs::NAMES;
 use hb_components::layout::lesson::LessonRenderer;
 #[cfg(feature = "ssr")]
 use hb_components::layout::lesson::{self, InitialStep};
@@ -21,6 +19,8 @@ use hb_components::panels::guide::EmbeddedTasks;
 use hb_components::player::figure_config::Figure;
 #[cfg(feature = "ssr")]
 use hb_components::widgets::visualizations::VisualizationOnly;
+use hb_lab_views::Playable;
+use hb_labs::NAMES;
 
 /// How a lab is presented on a page.
 #[derive(Clone, Debug)]
@@ -35,7 +35,12 @@ pub enum Presentation {
 
 /// Renders a lab that starts with `run`, such as `scenario=fast-clock;seed=7`.
 #[must_use]
-pub fn view(playable: Playable, run: &str, presentation: Presentation, caption: AnyView) -> AnyView {
+pub fn view(
+    playable: Playable,
+    run: &str,
+    presentation: Presentation,
+    caption: AnyView,
+) -> AnyView {
     provide_context(LabExists(|id| NAMES.contains(&id)));
     let render = Callback::new(move |run: String| lab::view(playable, &run, ().into_any()));
     provide_context(LabRenderer(render));

@@ -20,6 +20,8 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 
 use super::render::{CAPTION, Presentation, caption, view};
+use crate::editors::{EditorLoader, InitialEditor};
+use crate::sandbox::{ChosenDesign, SandboxLinker};
 use hb_components::dom::browser;
 use hb_components::hydrate::hydration::{
     DomChanged, HydrationMode, run_hydration, yield_to_browser,
@@ -29,15 +31,13 @@ use hb_components::layout::lesson::LessonRenderer;
 use hb_components::layout::shell::WorkbenchRenderer;
 use hb_components::panels::guide::EmbeddedTasks;
 use hb_components::panels::share::RequestedRun;
+use hb_components::player::figure_config::Figure;
 use hb_components::site::lab_loader::{
     self, ANSWER_ATTR, EDITOR, EXERCISE, FIGURE_ATTR, FIRST_ATTR, INITIAL_RUN_ATTR, LAB_ATTR,
     LESSON_ATTR, METRIC_ATTR, READY_ATTR, REQUESTED_RUN_ATTR, STANDALONE_ATTR, TASKS_ATTR, events,
 };
 use hb_components::site::release::{LoadFailure, diagnose_failure};
 use hb_components::site::{load_status, storage_notice};
-use crate::editors::{EditorLoader, InitialEditor};
-use crate::sandbox::{ChosenDesign, SandboxLinker};
-use hb_components::player::figure_config::Figure;
 use hb_lab_editors::OpenEditor;
 use hb_lab_views::{Editor, Playable};
 use hb_service_lab::Recording;
@@ -97,7 +97,8 @@ impl ChunkLoaders {
     /// Loads the editor and returns the URL that opens a design, or a message for the reader.
     async fn sandbox_url(self, (recordings, index): ChosenDesign) -> Result<String, String> {
         // A new setting may have removed the chosen design.
-        let recording = recordings.get(index).or(recordings.first()).ok_or("This run has no design.")?;
+        let recording =
+            recordings.get(index).or(recordings.first()).ok_or("This run has no design.")?;
         match (self.editor)().await {
             Ok(editor) => (editor.sandbox_url)(recording),
             Err(ChunkLoadError) => Err(diagnose_failure().await.message().to_owned()),
@@ -119,13 +120,13 @@ impl ChunkLoaders {
         let figure = mount.get_attribute(FIGURE_ATTR);
         match figure.and_then(|figure| serde_json::from_str::<Figure>(&figure).ok()) {
             Some(figure) => {
-let lab = lab.await?;
-let editor = match lab.editor_of(&figure.visualization) {
-Some(editor) => Some(InitialEditor(editor, (self.lab_editor)(editor).await?)),
-None => None,
-};
-Ok(Content::Lab(lab, Presentation::Figure(figure), editor))
-}
+                let lab = lab.await?;
+                let editor = match lab.editor_of(&figure.visualization) {
+                    Some(editor) => Some(InitialEditor(editor, (self.lab_editor)(editor).await?)),
+                    None => None,
+                };
+                Ok(Content::Lab(lab, Presentation::Figure(figure), editor))
+            }
             None if mount.has_attribute(LESSON_ATTR) => {
                 let (lab, lesson) = try_join(lab, (self.lesson)()).await?;
                 Ok(Content::Lab(lab, Presentation::Lesson(lesson), None))
@@ -280,8 +281,12 @@ impl Runtime {
             Content::Editor(editor) => (editor.view)(&run),
             Content::Exercise(view) => view(&run),
             Content::Lab(lab, presentation, editor) => {
-if let Some(editor) = editor { provide_context(editor); }
-provide_context(EditorLoader::new(move |editor| Box::pin(async move { (loaders.lab_editor)(editor).await.ok() })));
+                if let Some(editor) = editor {
+                    provide_context(editor);
+                }
+                provide_context(EditorLoader::new(move |editor| {
+                    Box::pin(async move { (loaders.lab_editor)(editor).await.ok() })
+                }));
                 provide_context(requested);
                 provide_context(SandboxLinker::new(move |design| {
                     Box::pin(loaders.sandbox_url(design))

@@ -16,7 +16,8 @@ pub fn view(state: LabState, tables: Query<Vec<Table>>) -> AnyView {
 }
 
 fn table(Table { title, columns, rows, note }: Table) -> Shape {
-    let headers = Vec::from_iter(columns.into_iter().map(|text| html! { <th scope="col">{text}</th> }));
+    let headers =
+        Vec::from_iter(columns.into_iter().map(|text| html! { <th scope="col">{text}</th> }));
     let rows = Vec::from_iter(rows.into_iter().map(row));
     let note = (!note.is_empty()).then(|| html! { <p class="lab-caption">{note}</p> });
 

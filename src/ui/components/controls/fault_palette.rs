@@ -84,9 +84,8 @@ fn fault_groups(lab: &'static Lab) -> Vec<(&'static str, Vec<&'static ActionKind
 mod tests {
     use super::*;
     use crate::player::playback::Playback;
-    use hb_sim::protocol::sample::LAB;
-    use hb_sim::protocol::sample::LAB;
     use hb_sim::protocol::faults;
+    use hb_sim::protocol::sample::LAB;
 
     #[test]
     fn every_fault_is_in_exactly_one_group() {

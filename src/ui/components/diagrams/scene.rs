@@ -116,8 +116,8 @@ impl IndexedScene {
         let key = format!("{subject:?} {copies}");
 
         if let Role::Command(verb) = role {
- target.name = format!("{verb} {}", target.name);
-}
+            target.name = format!("{verb} {}", target.name);
+        }
         let mut element = target.element();
         element.attributes.push((TARGET_ATTRIBUTE, key.clone()));
         if let Role::Toggle { is_selected } = role {

@@ -19,8 +19,8 @@ use crate::reactive::shared::Shared;
 use hb_sim::action_text;
 use hb_sim::protocol::faults;
 use hb_sim::{
-    Action, ActionKind, ActionTarget, Decoded, DynHistory, History, Lab, Micros, ParamKey, ParamValue,
-    Parameter, Run, Slices, World, link,
+    Action, ActionKind, ActionTarget, Decoded, DynHistory, History, Lab, Micros, ParamKey,
+    ParamValue, Parameter, Run, Slices, World, link,
 };
 
 /// A lab's playback state together with its typed history.
@@ -167,26 +167,26 @@ impl Playback {
         let cursor = Cursor::new(run.cursor, history_handle);
         let initial_run = RwSignal::new(run);
         Self {
-                lab,
-                id_prefix: StoredValue::new(id_prefix_for(lab)),
-                cursor,
-                initial_run,
-                spec,
-                prepare: StoredValue::new(Box::new(prepare)),
-                undo_stack: RwSignal::new(Vec::new()),
-                history_handle,
-                playing: RwSignal::new(false),
-                speed_override: RwSignal::new(None),
-                default_speed: default_speed(lab, initial_run, history_handle),
-                notices: RwSignal::new(Vec::new()),
-                note: RwSignal::new(String::new()),
-                visualization: RwSignal::new(String::new()),
-                compare: RwSignal::new(String::new()),
-                announcement: RwSignal::default(),
-                selection: RwSignal::new(ActionTarget::World),
-                watch_time: RwSignal::new(None),
-                last_set: RwSignal::new(None),
-                is_comparison: false,
+            lab,
+            id_prefix: StoredValue::new(id_prefix_for(lab)),
+            cursor,
+            initial_run,
+            spec,
+            prepare: StoredValue::new(Box::new(prepare)),
+            undo_stack: RwSignal::new(Vec::new()),
+            history_handle,
+            playing: RwSignal::new(false),
+            speed_override: RwSignal::new(None),
+            default_speed: default_speed(lab, initial_run, history_handle),
+            notices: RwSignal::new(Vec::new()),
+            note: RwSignal::new(String::new()),
+            visualization: RwSignal::new(String::new()),
+            compare: RwSignal::new(String::new()),
+            announcement: RwSignal::default(),
+            selection: RwSignal::new(ActionTarget::World),
+            watch_time: RwSignal::new(None),
+            last_set: RwSignal::new(None),
+            is_comparison: false,
         }
     }
 

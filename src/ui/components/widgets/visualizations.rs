@@ -65,7 +65,8 @@ impl Stage {
     }
 
     fn selected(self) -> Option<Visualization> {
-        find_or_first(&self.visualizations.read_value(), &self.playback.visualization.read()).cloned()
+        find_or_first(&self.visualizations.read_value(), &self.playback.visualization.read())
+            .cloned()
     }
 
     fn shows(self, id: &str) -> bool {
