@@ -15,6 +15,7 @@ pub mod operation;
 mod order;
 mod outcome;
 mod params;
+mod points;
 #[cfg(test)]
 mod random_tests;
 pub mod scene;

@@ -8,7 +8,7 @@ use std::cmp::Ordering;
 use serde::Serialize;
 
 use super::params::CartKind;
-use super::state::{MAX_PHONES, Value, VectorClock, format_vector};
+use super::data_types::{MAX_PHONES, Value, VectorClock, format_vector};
 use hb_sim::prose::machine_letter;
 use hb_theory::clocks::vector;
 

@@ -1,7 +1,7 @@
 //! CRDTs: phones accept edits during a network partition and then merge them.
 //!
 //! `counter`, `cart`, and `text` implement the data types, both correct and broken, and
-//! `state` wraps any of them. `replicas` simulates the phones, and `invariants` checks each
+//! `data_types` wraps any of them. `replicas` simulates the phones, and `invariants` checks each
 //! phone's value against the edits it has received. `typing` stores the reader's text in the run.
 
 mod cart;
@@ -18,7 +18,9 @@ mod protocol;
 mod random_tests;
 mod replicas;
 pub mod scene;
-mod state;
+mod data_types;
+mod moment;
+mod steps;
 mod tests;
 mod text;
 mod typing;
@@ -28,6 +30,6 @@ mod world;
 pub use declaration::LAB;
 use declaration::Metric;
 use replicas::{Event, EventKind, Replicas};
-use state::{DataKind, State, Value};
+use data_types::{DataKind, State, Value};
 pub use world::Crdt;
 pub use views::views;

@@ -5,7 +5,7 @@ use std::fmt::Display;
 use super::cart::{Cart, ITEMS, Items};
 use super::counter::{Counter, MergeRule};
 use super::replicas::{Event, EventKind, Merge, Replicas};
-use super::state::{Edit, State, Value, VectorClock, excerpt};
+use super::data_types::{Edit, State, Value, VectorClock, excerpt};
 use hb_sim::prose::{count_of, machine_letter};
 
 /// Returns the letter of the phone with this node number, which starts at 1.

@@ -1,6 +1,6 @@
 //! The lab's parameters.
 
-use super::state::DataKind;
+use super::data_types::DataKind;
 use hb_sim::{Config, Parameter, choices, parameters};
 
 parameters! {

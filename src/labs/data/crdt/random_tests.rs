@@ -7,7 +7,7 @@ use super::cart::Cart;
 use super::counter::Counter;
 use super::outcome::{Flaw, Outcome, OverdraftCause};
 use super::replicas::Verdict;
-use super::state::Edit;
+use super::data_types::Edit;
 use super::{Crdt, EventKind, State, scene};
 
 hb_test_support::random_run_tests!(scene, check);

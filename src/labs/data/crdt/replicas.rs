@@ -9,7 +9,7 @@ use super::declaration::{
 };
 use super::invariants::{self, EditRecord};
 use super::params::{self, CounterKind};
-use super::state::{DataKind, Edit, MAX_PHONES, State, Value, VectorClock, only_entry};
+use super::data_types::{DataKind, Edit, MAX_PHONES, State, Value, VectorClock, only_entry};
 use super::text::Splice;
 use hb_sim::{Action, ActionTarget, Config, cast};
 use hb_theory::clocks::vector;

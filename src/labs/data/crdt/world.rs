@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::outcome::Outcome;
 use super::replicas::{Event, EventKind, Replicas};
-use super::state::Edit;
+use super::data_types::Edit;
 use super::text::Splice;
 use super::{LAB, Metric, invariants, narration, offers, typing};
 use hb_sim::{

@@ -4,6 +4,7 @@
 //! `replicas` holds the keys and both trees. `world` descends the trees, one level per round
 //! trip.
 
+mod charts;
 mod declaration;
 mod explanation;
 mod invariants;

@@ -2,7 +2,6 @@
 //! tries to give the same results. The simplest stale read gets its own picture, in `reversal`.
 
 mod layout;
-mod points;
 mod reversal;
 #[cfg(test)]
 mod tests;
@@ -23,7 +22,7 @@ use self::reversal::Reversal;
 use super::conflict::Conflict;
 use super::operation::{CLIENTS, OBJECTS};
 use super::outcome::Outcome;
-use super::{Checker, OpSet};
+use super::{Checker, OpSet, points};
 
 /// The color of each client, and of the values that it writes.
 const TONES: [Tone; CLIENTS.len()] =

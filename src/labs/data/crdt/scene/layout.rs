@@ -2,7 +2,7 @@
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 
-use super::moment::Delivery;
+use crate::crdt::moment::Delivery;
 
 /// The positions on one canvas. The phones are in a row.
 #[derive(Clone, Copy)]

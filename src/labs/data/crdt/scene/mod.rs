@@ -1,7 +1,6 @@
 //! The lab's scene: phones that accept edits on their own, and the messages that they merge.
 
 mod layout;
-mod moment;
 mod screen;
 #[cfg(test)]
 mod tests;
@@ -14,7 +13,7 @@ use hb_diagram::scene::{
 use hb_sim::{ActionTarget, History, Micros, cast};
 
 use self::layout::Layout;
-use self::moment::{Delivery, Moment};
+use super::moment::{Delivery, Moment};
 use super::Crdt;
 use super::outcome::Outcome;
 use super::replicas::{Phone, Verdict};

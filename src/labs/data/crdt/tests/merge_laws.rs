@@ -4,7 +4,7 @@ use proptest::prelude::*;
 
 use crate::crdt::cart::Cart;
 use crate::crdt::counter::{Counter, MergeRule};
-use crate::crdt::state::Edit;
+use crate::crdt::data_types::Edit;
 use crate::crdt::text::Splice;
 use crate::crdt::{Crdt, State};
 

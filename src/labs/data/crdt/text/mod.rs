@@ -15,7 +15,7 @@ use serde::{Serialize, Serializer};
 use unicode_segmentation::UnicodeSegmentation;
 
 use super::params::TextKind;
-use super::state::VectorClock;
+use super::data_types::VectorClock;
 use hb_theory::clocks::vector;
 pub use position::Position;
 pub use splice::Splice;

@@ -3,9 +3,9 @@
 use hb_sim::{History, Micros};
 use hb_theory::clocks::vector;
 
-use crate::crdt::replicas::Merge;
-use crate::crdt::state::{Edit, MAX_PHONES};
-use crate::crdt::{Crdt, Event, EventKind, Replicas, Value};
+use super::replicas::Merge;
+use super::data_types::{Edit, MAX_PHONES};
+use super::{Crdt, Event, EventKind, Replicas, Value};
 
 /// The run at one time.
 pub struct Moment {
