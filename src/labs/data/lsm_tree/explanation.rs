@@ -1,10 +1,10 @@
 //! The words for each [`Outcome`].
 
 use hb_sim::Explanation;
+use hb_sim::prose::count_of;
 
 use super::outcome::{Activity, Outcome};
 use super::tree::Merge;
-use super::world::format_files;
 
 impl Outcome {
     /// Words the outcome: the average costs in the headline, and the latest step in the callout.
@@ -15,7 +15,7 @@ impl Outcome {
                 "On average, each write goes to disk {:.1} times, and a lookup reads {:.2} of {}.",
                 costs.write_amplification,
                 costs.files_per_lookup,
-                format_files(costs.files)
+                count_of(costs.files as u64, "file")
             ),
         };
         Explanation::new(headline).with_callout(describe(self.activity))
@@ -30,14 +30,14 @@ fn describe(activity: Activity) -> String {
             format!("Merging {inputs} files into {outputs} leaves fewer to search.")
         }
         Activity::Merged(Merge { inputs, outputs, .. }) => {
-            format!("Compaction rewrites {} as {outputs}.", format_files(inputs))
+            format!("Compaction rewrites {} as {outputs}.", count_of(inputs as u64, "file"))
         }
         Activity::FoundInMemory => "The newest writes are still in memory.".to_owned(),
         Activity::Filtered(files) => {
-            format!("Bloom filters rule out {} without a read.", format_files(files))
+            format!("Bloom filters rule out {} without a read.", count_of(files as u64, "file"))
         }
         Activity::FalsePositives(files) => {
-            format!("Bloom filters fail to rule out {}.", format_files(files))
+            format!("Bloom filters fail to rule out {}.", count_of(files as u64, "file"))
         }
         Activity::SkippedWithinLevel => "Below level 0, a level’s files never overlap.".to_owned(),
         Activity::FoundInFile => "A lookup tries memory, then each file in turn.".to_owned(),

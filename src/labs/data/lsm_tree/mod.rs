@@ -24,5 +24,5 @@ mod world;
 pub use bloom::BloomFilter;
 pub use declaration::LAB;
 use declaration::Metric;
-pub use world::LsmTree;
 pub use views::views;
+pub use world::LsmTree;

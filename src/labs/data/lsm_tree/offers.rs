@@ -47,7 +47,7 @@ pub fn for_selection(run: &Run, selection: ActionTarget) -> Vec<Offer> {
 
 #[cfg(test)]
 mod tests {
-    use hb_sim::offer::Effect;
+    use hb_test_support::accept;
 
     use super::*;
     use crate::lsm_tree::{LAB, LsmTree, scene};
@@ -59,8 +59,8 @@ mod tests {
         for scenario in LAB.scenarios {
             let link = format!("scenario={}", scenario.id);
             let run = parse_run(&link);
-            let scene =
-                scene::draw(&simulate(&link), run.cursor, hb_diagram::scene::Canvas::Narrow);
+            let history = simulate(&link);
+            let scene = scene::draw(&history, history.end(), hb_diagram::scene::Canvas::Narrow);
 
             assert!(!scene.targets().is_empty(), "{link}");
             for target in scene.targets() {
@@ -76,11 +76,8 @@ mod tests {
             (CLIENT, "Look up absent keys", "lookups=absent"),
             (DISK, "Use leveled compaction", "scenario=leveled"),
         ] {
-            let offers = for_selection(&parse_run(""), ActionTarget::Node(node));
-            let offer = offers.into_iter().find(|offer| offer.label == label).unwrap();
-            assert!(
-                matches!(offer.effect, Effect::Rerun(run) if run.same_history(&parse_run(link)))
-            );
+            let run = accept(&parse_run(""), ActionTarget::Node(node), label);
+            assert!(run.same_history(&parse_run(link)), "{label}");
         }
     }
 }

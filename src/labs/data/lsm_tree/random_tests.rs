@@ -1,10 +1,11 @@
 //! Tests of random runs.
 
+use hb_sim::prose::count_of;
 use hb_test_support::Sample;
 
 use super::invariants::NEWEST_WINS;
 use super::outcome::{Activity, Outcome};
-use super::world::{Event, format_files};
+use super::world::Event;
 use super::{LsmTree, scene};
 
 hb_test_support::random_run_tests!(scene, check);
@@ -26,7 +27,10 @@ fn check_picture(sample: &Sample<'_, LsmTree>) {
     assert_eq!(scene.text_of("result").is_some(), world.is_looking_up());
     if let Some(result) = scene.text_of("result") {
         let (_, files_read) = latest_lookup(sample).unwrap();
-        assert!(result.contains(&format!(" {} read", format_files(files_read))), "{result}");
+        assert!(
+            result.contains(&format!(" {} read", count_of(files_read as u64, "file"))),
+            "{result}"
+        );
     }
 }
 

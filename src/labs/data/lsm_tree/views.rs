@@ -1,19 +1,11 @@
-//! The `lsm-tree` lab's view.
+//! The lab's views.
 
-use leptos::prelude::*;
+use hb_lab_views::{View, Views};
 
-use super::{LsmTree, scene};
-use hb_components::diagrams;
-use hb_components::layout::shell::Shell;
-use hb_components::player::playback::Player;
+use super::scene;
 
-/// Renders the lab with the given run.
-#[must_use]
-pub fn view(run: &str, caption: AnyView) -> AnyView {
-    let player = Player::<LsmTree>::open(run);
-    let visualizations = vec![
-        diagrams::scene::visualization(player, "Files", scene::draw, scene::stats)
-            .with_hint("Select the user, the memory, or the disk to change what it does."),
-    ];
-    view! { <Shell playback=player.playback caption visualizations /> }.into_any()
+/// Returns the scene.
+pub fn views() -> Views {
+    Views::new([View::scene("Files", scene::draw, scene::stats)
+        .with_hint("Select the user, the memory, or the disk to change what it does.")])
 }

@@ -10,6 +10,7 @@ use super::outcome::Outcome;
 use super::params::{self, Compaction, Lookups};
 use super::tree::{Check, MEMTABLE_ENTRIES, Merge, Tree, float, ratio};
 use super::{LAB, Metric};
+use hb_sim::prose::count_of;
 use hb_sim::{
     ActionTarget, Config, EventClass, Explanation, History, Lab, Micros, Offer, Property, Queue,
     Random, Run, World, cast,
@@ -196,7 +197,7 @@ impl World for LsmTree {
             Event::Merged(Merge { inputs, outputs, level }) => {
                 let is_tiered = self.tree.compaction == Compaction::SizeTiered;
                 let name = if is_tiered { "tier" } else { "level" };
-                let files = format_files(inputs);
+                let files = count_of(inputs as u64, "file");
                 format!("Compaction rewrites {files} as {outputs} in {name} {level}.")
             }
             Event::LookedUp { key, value: Some(_), files_read: 0 } => {
@@ -204,7 +205,10 @@ impl World for LsmTree {
             }
             Event::LookedUp { key, value, files_read } => {
                 let result = if value.is_some() { "finds" } else { "rules out" };
-                format!("A lookup {result} key {key} after reading {}.", format_files(files_read))
+                format!(
+                    "A lookup {result} key {key} after reading {}.",
+                    count_of(files_read as u64, "file")
+                )
             }
         }
     }
@@ -230,9 +234,4 @@ impl World for LsmTree {
             Metric::Files => Some(float(world.tree.files().count())),
         }
     }
-}
-
-/// Formats a file count, as in `1 file` or `6 files`.
-pub fn format_files(files: usize) -> String {
-    format!("{files} file{}", if files == 1 { "" } else { "s" })
 }

@@ -1,102 +1,112 @@
-//! Plot of hashes compared against differing keys, showing the expected value for scattered keys, a
-//! flat hash list, and the current run.
+//! The cost curve: hashes compared by number of differing keys, for a tree and for a flat list.
 
-use leptos::prelude::*;
+use hb_diagram::scene::{Align, Canvas, Dot, Label, Pill, Scene, Tone};
+use hb_lab_views::Frame;
+use hb_lab_views::chart::{Axis, Chart, LegendEntry, add_legend};
+use hb_sim::prose::{count_of, format_thousands};
 
-use crate::merkle_sync::MerkleSync;
-use crate::merkle_sync::world::{format_hashes, format_keys};
-use hb_components::diagrams::svg_figure::SvgFigure;
-use hb_components::draw::chart::Chart;
-use hb_components::draw::drawing::{circle, label, path, rectangle};
-use hb_components::draw::frame::{Bounds, Frame};
-use hb_components::draw::scale::Scale;
-use hb_components::player::playback::Player;
-use hb_components::player::snapshot::current_snapshot;
-use hb_sim::prose::format_thousands;
+use super::world::format_hashes;
+use super::{MerkleSync, Params};
 
-/// The margin above the plot, in pixels, which holds the legend.
-const TOP: f64 = 28.0;
-/// The margin to the left of the plot, in pixels, which holds the y-axis labels.
-const LEFT: f64 = 44.0;
-/// The difference counts at which the formula is evaluated.
-const POINTS: [u32; 20] =
-    [0, 1, 3, 5, 10, 15, 20, 30, 45, 70, 100, 150, 200, 300, 400, 500, 650, 800, 900, 1_024];
+/// Where a logarithmic axis shows zero. It must round to 0.
+const ZERO: f64 = 0.45;
+/// The distance from a line or a point to its label.
+const LABEL_GAP: f64 = 11.0;
 
-/// Renders the cost curve.
-pub(super) fn view(player: Player<MerkleSync>) -> AnyView {
-    let frame = Frame::new(265.0);
-    let snapshot = current_snapshot(player);
-    let keys = Memo::new(move |_| snapshot.with(|snapshot| snapshot.world.params().keys));
+/// Draws the mean cost for scattered keys, and this run's cost so far.
+pub fn cost_curve(frame: &Frame<'_, MerkleSync>, canvas: Canvas) -> Scene {
+    let world = frame.world();
+    let keys = f64::from(world.params().keys);
+    let mut scene = Scene::new(canvas, description(&world));
 
-    let description = move || snapshot.with(|snapshot| describe(&snapshot.world));
-    let background = move || axes(chart(frame.get(), keys.get()), keys.get());
-    let data =
-        move || snapshot.with(|snapshot| draw(chart(frame.get(), keys.get()), &snapshot.world));
+    let legend = [LegendEntry::new("Mean of runs with scattered keys", Tone::Navy)];
+    let area = add_legend(&mut scene, "legend", canvas.bounds().expanded(-4.0), &legend);
+    let ticks = [ZERO, 1.0, 10.0, 100.0].into_iter().filter(|tick| *tick < keys).chain([keys]);
+    let x = Axis::logarithmic("Differing keys (log scale)", ZERO..=keys, format_count);
+    // A full tree has fewer than twice as many hashes as keys.
+    let y = Axis::linear("Hashes compared", 0.0..=2.0 * keys, format_count);
+    let chart = Chart::new(area, x.with_ticks(ticks), y.with_ticks([0.0, keys, 2.0 * keys]));
+    chart.add_axes(&mut scene, "axes");
 
-    view! {
-        <SvgFigure class="merkle-sync" frame label=description>
-            {background}
-            {data}
-        </SvgFigure>
-    }
-    .into_any()
+    let anchor = chart.point(ZERO, keys).offset(4.0, -LABEL_GAP);
+    scene.add("list", chart.horizontal(keys, Tone::Gray).dashed());
+    scene.add("list/name", Label::note("Flat list: 1 hash per key", anchor).align(Align::Start));
+
+    let means = frame.cached(*world.params(), mean_costs);
+    scene.add("mean", chart.line(means.iter().copied(), Tone::Navy));
+    add_run(&mut scene, &chart, &world);
+    scene
 }
 
-/// Creates the scales. A full tree has fewer than twice as many hashes as keys.
-fn chart(bounds: Bounds, keys: u32) -> Chart<u32> {
-    Chart {
-        x: Scale::log_with_zero((1, keys), (LEFT, bounds.width - 20.0), 30.0),
-        y: Scale::linear((0.0, 2.0 * f64::from(keys)), (bounds.height - 39.0, TOP)),
-    }
+/// Samples the expected cost, at about even steps along a logarithmic axis.
+fn mean_costs(params: &Params) -> Vec<(f64, f64)> {
+    let next = |&count: &u32| (count < params.keys).then(|| params.keys.min(count + count / 8 + 1));
+    let counts = std::iter::successors(Some(0), next);
+    counts.map(|count| (count.into(), params.expected_hashes(count))).collect()
 }
 
-/// Draws the axes, the legend, and the region where a flat list is cheaper.
-fn axes(chart: Chart<u32>, keys: u32) -> Vec<AnyView> {
-    let note = |at, text| label("merkle-sync-note", at, "start", text);
-    let flat_list_y = chart.y.map(keys.into());
+/// Draws this run as a labeled point.
+fn add_run(scene: &mut Scene, chart: &Chart, world: &MerkleSync) {
+    let hashes = world.hashes_compared();
+    let tone = if hashes > world.params().keys { Tone::Red } else { Tone::Ink };
+    let point = chart.point(world.params().differences.into(), hashes.into());
+    scene.add("run", Dot::new(point, 5.0, tone));
 
-    let x_ticks = [0, 1, 10, 100].into_iter().filter(|tick| *tick < keys).chain([keys]);
-    let x_ticks = x_ticks.map(|tick| (tick, format_thousands(tick.into())));
-    let y_ticks =
-        [0, keys, 2 * keys].map(|hashes| (f64::from(hashes), format_thousands(hashes.into())));
-
-    vec![
-        path("merkle-sync-costlier", rectangle((LEFT, TOP), (chart.x.end(), flat_list_y))),
-        chart.y_axis().tick_labels(y_ticks).title("hashes compared").render(),
-        chart.x_axis().tick_labels(x_ticks).title("differing keys").render(),
-        note((LEFT + 6.0, flat_list_y - 7.0), "costlier than a flat hash list"),
-        path("merkle-sync-formula", "M168 10h24".to_owned()),
-        note((198.0, 14.0), "mean for scattered keys"),
-    ]
+    let name = if world.is_done() { "This run" } else { "So far" };
+    let text = format!("{name}: {}", format_thousands(hashes.into()));
+    let pill = |right: f64, down: f64| {
+        let align = if right < 0.0 { Align::End } else { Align::Start };
+        Pill::new(&text, point.offset(right * LABEL_GAP, down * LABEL_GAP), tone).align(align)
+    };
+    let places =
+        [pill(-0.5, -1.5), pill(-1.0, 0.0), pill(0.0, -2.0), pill(0.5, 1.5), pill(-0.5, 2.0)];
+    scene.add_first_that_fits("run/name", places);
 }
 
-/// Draws the expected cost as a line, and the current run as a labeled point.
-fn draw(chart: Chart<u32>, world: &MerkleSync) -> Vec<AnyView> {
-    let params = world.params();
-    let expected = POINTS
-        .map(|differences| differences.min(params.keys))
-        .map(|differences| (differences, params.expected_hashes(differences)));
-
-    let (x, y) = chart.point(params.differences, world.hashes_compared().into());
-    let text = format_thousands(world.hashes_compared().into());
-    let (offset, anchor) = if x < LEFT + 20.0 { (6.0, "start") } else { (-7.0, "end") };
-
-    vec![
-        path("merkle-sync-formula", chart.line(expected)),
-        path("merkle-sync-differs", circle((x, y), 5.0)),
-        label("merkle-sync-value", (x + offset, (y - 7.0).max(TOP + 13.0)), anchor, text),
-    ]
+#[expect(clippy::cast_possible_truncation, reason = "a count is at most twice the number of keys")]
+fn format_count(count: f64) -> String {
+    format_thousands(count.round() as u64)
 }
 
-/// Describes the plot for screen readers.
-fn describe(world: &MerkleSync) -> String {
+fn description(world: &MerkleSync) -> String {
     let params = world.params();
     format!(
-        "{} compared to find differences in {}. \
-         The mean for scattered keys is {:.0}; a flat list has {}.",
+        "{} compared{}, with {}. The mean for scattered keys is {}, and a flat list has {}.",
         format_hashes(world.hashes_compared()),
-        format_keys(params.differences),
-        params.expected_hashes(params.differences),
+        if world.is_done() { "" } else { " so far" },
+        count_of(params.differences.into(), "differing key"),
+        format_count(params.expected_hashes(params.differences)),
         format_thousands(params.keys.into())
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use hb_lab_views::Context;
+
+    use super::*;
+
+    hb_test_support::lab_helpers!(MerkleSync);
+
+    #[test]
+    fn the_point_counts_the_hashes_up_to_the_playhead() {
+        for (link, expected) in [
+            ("differences=1;at=20ms", "So far: 3"),
+            ("differences=1;at=end", "This run: 21"),
+            ("differences=0;at=end", "This run: 1"),
+            ("differences=1024;at=end", "This run: 2,047"),
+            ("scenario=eight;at=end", "This run: 7"),
+        ] {
+            let context = Context::simulate(&parse_run(link));
+            let scene = cost_curve(&context.frame().unwrap(), Canvas::Narrow);
+            assert_eq!(scene.text_of("run/name").unwrap(), expected);
+        }
+    }
+
+    #[test]
+    fn the_curve_runs_from_the_root_alone_to_the_whole_tree() {
+        let means = mean_costs(simulate("").last().params());
+        assert_eq!(means.first(), Some(&(0.0, 1.0)));
+        assert_eq!(means.last(), Some(&(1_024.0, 2_047.0)));
+    }
 }

@@ -1,11 +1,11 @@
 //! The words for each [`Outcome`].
 
 use hb_sim::Explanation;
-use hb_sim::prose::format_thousands;
+use hb_sim::prose::{count_of, format_thousands};
 
 use super::invariants::{FEW_HASHES, NOTHING_IN_VAIN};
 use super::outcome::{Outcome, Progress};
-use super::world::{format_hashes, format_keys};
+use super::world::format_hashes;
 
 /// With this few keys, the method is worth pointing out, and the saving isn't.
 const FEW_KEYS: u32 = 8;
@@ -36,11 +36,14 @@ impl Outcome {
                 } else {
                     format!("The tree takes {hashes} instead of {keys}.")
                 };
-                self.against_flat_list(&format!("{hashes} compared to find {}", format_keys(sent)))
-                    .with_callout(callout)
+                self.against_flat_list(&format!(
+                    "{hashes} compared to find {}",
+                    count_of(sent.into(), "key")
+                ))
+                .with_callout(callout)
             }
             Progress::Overstreamed { sent, stale } => {
-                let sent = format_keys(sent);
+                let sent = count_of(sent.into(), "key");
                 let stale = format_thousands(stale.into());
                 Explanation::new(format!(
                     "{hashes} compared and {sent} sent to repair {stale}: leaves are sent in full."
@@ -66,6 +69,8 @@ fn describe_level(level: u32, ruled_out: u32) -> String {
     match (level, ruled_out) {
         (0, _) => "The top hashes differ, so some key is stale.".to_owned(),
         (_, 0) => format!("Level {level}: every hash differs, so nothing is skipped."),
-        (_, keys) => format!("Level {level}: matches have ruled out {}.", format_keys(keys)),
+        (_, keys) => {
+            format!("Level {level}: matches have ruled out {}.", count_of(keys.into(), "key"))
+        }
     }
 }

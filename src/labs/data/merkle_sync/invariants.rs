@@ -1,6 +1,7 @@
 //! Desirable properties of a comparison. Only the first always holds.
 
-use super::world::{MerkleSync, format_hashes, format_keys};
+use super::world::{MerkleSync, format_hashes};
+use hb_sim::prose::count_of;
 use hb_sim::{Property, Violation, violated};
 
 pub(super) const FINDS_ALL: &str = "finds-all";
@@ -54,7 +55,11 @@ fn beats_flat_list(world: &MerkleSync) -> Result<(), Violation> {
     if hashes <= keys {
         return Ok(());
     }
-    violated(format!("{} were compared for {}", format_hashes(hashes), format_keys(keys)))
+    violated(format!(
+        "{} were compared for {}",
+        format_hashes(hashes),
+        count_of(keys.into(), "key")
+    ))
 }
 
 /// Checks that the repair has sent no more keys than differ.
@@ -63,5 +68,8 @@ fn no_overstreaming(world: &MerkleSync) -> Result<(), Violation> {
     if surplus == 0 {
         return Ok(());
     }
-    violated(format!("the repair sent {} that the replica already had", format_keys(surplus)))
+    violated(format!(
+        "the repair sent {} that the replica already had",
+        count_of(surplus.into(), "key")
+    ))
 }

@@ -23,5 +23,5 @@ mod world;
 pub use declaration::LAB;
 use declaration::Metric;
 pub use params::Params;
-pub use world::MerkleSync;
 pub use views::views;
+pub use world::MerkleSync;

@@ -52,7 +52,7 @@ pub fn for_selection(run: &Run, selection: ActionTarget) -> Vec<Offer> {
 
 #[cfg(test)]
 mod tests {
-    use hb_sim::offer::Effect;
+    use hb_test_support::accept;
 
     use super::*;
     use crate::merkle_sync::{LAB, MerkleSync, scene};
@@ -64,8 +64,8 @@ mod tests {
         for scenario in LAB.scenarios {
             let link = format!("scenario={}", scenario.id);
             let run = parse_run(&link);
-            let scene =
-                scene::draw(&simulate(&link), run.cursor, hb_diagram::scene::Canvas::Narrow);
+            let history = simulate(&link);
+            let scene = scene::draw(&history, history.end(), hb_diagram::scene::Canvas::Narrow);
 
             assert!(!scene.targets().is_empty(), "{link}");
             for target in scene.targets() {
@@ -80,11 +80,8 @@ mod tests {
         for (node, label, link) in
             [(STALE, "Miss 1 more write", "differences=11"), (TREE, "Remove a level", "levels=9")]
         {
-            let offers = for_selection(&parse_run(""), ActionTarget::Node(node));
-            let offer = offers.into_iter().find(|offer| offer.label == label).unwrap();
-            assert!(
-                matches!(offer.effect, Effect::Rerun(run) if run.same_history(&parse_run(link)))
-            );
+            let run = accept(&parse_run(""), ActionTarget::Node(node), label);
+            assert!(run.same_history(&parse_run(link)), "{label}");
         }
     }
 }

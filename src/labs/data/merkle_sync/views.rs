@@ -1,23 +1,14 @@
-//! Visualizations for the `merkle-sync` lab: the scene, and the cost by number of differences.
+//! The lab's views.
 
-mod curve;
+use hb_lab_views::{View, Views};
 
-use leptos::prelude::*;
+use super::{charts, scene};
 
-use super::{MerkleSync, scene};
-use hb_components::diagrams;
-use hb_components::layout::shell::Shell;
-use hb_components::player::playback::Player;
-use hb_components::widgets::visualizations::Visualization;
-
-/// Renders the lab with the given run.
-#[must_use]
-pub fn view(run: &str, caption: AnyView) -> AnyView {
-    let player = Player::<MerkleSync>::open(run);
-    let visualizations = vec![
-        diagrams::scene::visualization(player, "Trees", scene::draw, scene::stats)
+/// Returns the scene, and the cost by number of differences.
+pub fn views() -> Views {
+    Views::new([
+        View::scene("Trees", scene::draw, scene::stats)
             .with_hint("Select a replica or the tree to change it."),
-        Visualization::new("curve", "Cost curve", move || curve::view(player)),
-    ];
-    view! { <Shell playback=player.playback caption visualizations /> }.into_any()
+        View::picture("curve", "Cost curve", charts::cost_curve),
+    ])
 }

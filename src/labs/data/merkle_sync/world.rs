@@ -12,7 +12,7 @@ use super::offers;
 use super::outcome::Outcome;
 use super::params::Params;
 use super::replicas::{HASH_BYTES, ROOT, Replicas};
-use hb_sim::prose::format_thousands;
+use hb_sim::prose::{count_of, format_thousands};
 use hb_sim::{
     ActionTarget, Config, EventClass, Explanation, History, Importance, Lab, Micros, Offer,
     Property, Queue, Run, World, cast,
@@ -191,13 +191,13 @@ impl World for MerkleSync {
             Event::Compared { level, hashes, differing } => format!(
                 "Level {level}: {} compared, each covering {}; {} matching, {} different.",
                 format_hashes(hashes),
-                format_keys(self.params.keys >> level),
+                count_of((self.params.keys >> level).into(), "key"),
                 format_thousands((hashes - differing).into()),
                 format_thousands(differing.into())
             ),
             Event::Sent(keys) => format!(
                 "The contents of the differing leaves are sent: {}, {}.",
-                format_keys(keys),
+                count_of(keys.into(), "key"),
                 format_bytes(keys * self.params.entry_size)
             ),
         }
@@ -244,11 +244,6 @@ pub fn format_bytes(bytes: u32) -> String {
 /// Formats a hash count, as in `1 hash` or `2,047 hashes`.
 pub fn format_hashes(hashes: u32) -> String {
     format!("{} hash{}", format_thousands(hashes.into()), if hashes == 1 { "" } else { "es" })
-}
-
-/// Formats a key count, as in `1 key` or `1,024 keys`.
-pub fn format_keys(keys: u32) -> String {
-    format!("{} key{}", format_thousands(keys.into()), if keys == 1 { "" } else { "s" })
 }
 
 fn count(nodes: &[u32]) -> u32 {

@@ -8,7 +8,8 @@ use crate::lsm_tree::LAB;
 hb_test_support::lab_helpers!(LsmTree);
 
 fn final_scene(link: &str) -> Scene {
-    draw(&simulate(link), Micros::END, Canvas::Wide)
+    let history = simulate(link);
+    draw(&history, history.end(), Canvas::Wide)
 }
 
 #[test]

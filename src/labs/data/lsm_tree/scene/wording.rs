@@ -1,13 +1,14 @@
 //! The scene's text.
 
 use hb_diagram::scene::Tone;
+use hb_sim::prose::count_of;
 use hb_sim::{Explanation, World as _};
 
 use super::shelves::{Page, Shelf, State};
 use crate::lsm_tree::LsmTree;
 use crate::lsm_tree::params::Compaction;
 use crate::lsm_tree::tree::{Check, MEMTABLE_ENTRIES};
-use crate::lsm_tree::world::{Event, Step, format_files};
+use crate::lsm_tree::world::{Event, Step};
 
 /// The most files that a lookup of a missing key can read without being marked as slow.
 const FEW_READS: usize = 3;
@@ -23,7 +24,7 @@ pub fn description(explanation: &Explanation, world: &LsmTree) -> String {
         "{} The memtable holds {} of {MEMTABLE_ENTRIES} keys, and the disk has {}. {step}{}",
         explanation.headline,
         world.tree.memtable.len(),
-        format_files(world.tree.files().count()),
+        count_of(world.tree.files().count() as u64, "file"),
         explanation.callout.as_deref().unwrap_or_default()
     )
 }
@@ -42,7 +43,7 @@ pub fn result(world: &LsmTree) -> Option<(String, Tone)> {
     let Some(Step::Recorded(Event::LookedUp { value, files_read, .. })) = world.last_step else {
         return None;
     };
-    let files = format_files(files_read);
+    let files = count_of(files_read as u64, "file");
     Some(match (value, files_read) {
         (Some(_), _) => (format!("✓ Found: {files} read"), Tone::Green),
         (None, 0..=FEW_READS) => (format!("✓ Ruled out: {files} read"), Tone::Green),
@@ -54,7 +55,11 @@ pub fn result(world: &LsmTree) -> Option<(String, Tone)> {
 pub fn disk(world: &LsmTree) -> String {
     let count = world.tree.files().count();
     let is_by_age = world.tree.compaction == Compaction::Off && count > 1;
-    format!("Disk: {}{}", format_files(count), if is_by_age { ", newest first" } else { "" })
+    format!(
+        "Disk: {}{}",
+        count_of(count as u64, "file"),
+        if is_by_age { ", newest first" } else { "" }
+    )
 }
 
 /// Names a shelf, if there is compaction.

@@ -14,13 +14,13 @@ use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Cell, Icon, Label, Link, Mark, Pill, Point, Rect, Route, Scene,
     Sign, Stat, Symbol, Target, Tone,
 };
-use hb_sim::prose::format_thousands;
+use hb_sim::prose::{count_of, format_thousands};
 use hb_sim::{History, Micros};
 
 use self::layout::{COLUMNS, LAST_BOXED_LEVEL, Layout};
 use super::outcome::Outcome;
 use super::replicas::{ROOT, Side};
-use super::world::{format_bytes, format_keys};
+use super::world::format_bytes;
 use super::{MerkleSync, offers};
 
 /// The gap between the root and the hashes beside it.
@@ -167,7 +167,7 @@ impl Painter<'_> {
         }
 
         let keys = self.layout.params.key_range(node);
-        let count = format_keys(keys.end - keys.start);
+        let count = count_of((keys.end - keys.start).into(), "key");
         let base = self.layout.span(Side::Fresh, keys).expanded(-2.0);
         let apex = self.layout.node_box(node).bottom_center();
         let floor = self.layout.row(Side::Fresh).above(3.0).y;
@@ -224,7 +224,7 @@ impl Painter<'_> {
         let levels = layout.canvas.pick(1, self.boxed_nodes().end.ilog2());
         for level in 0..levels {
             let anchor = Point::new(layout.canvas.pick(9.0, 20.0), layout.level(level));
-            let keys = format_keys(layout.params.keys >> level);
+            let keys = count_of((layout.params.keys >> level).into(), "key");
             let labels = [format!("Hash of {keys}"), keys];
             let labels = labels.map(|text| Label::note(text, anchor).align(Align::Start));
             self.scene.add_first_that_fits(format!("level/{level}"), labels);
@@ -294,7 +294,10 @@ impl Painter<'_> {
         self.scene.add("stale/keys", Mark::lines(ticks, Tone::Red).width(width));
 
         let center = layout.row(Side::Fresh).center();
-        self.scene.add("total", Label::new(format_keys(layout.params.keys), center, Tone::Blue));
+        self.scene.add(
+            "total",
+            Label::new(count_of(layout.params.keys.into(), "key"), center, Tone::Blue),
+        );
 
         let anchor = layout.row(Side::Stale).below(12.0);
         self.scene.add("stale", Label::note(wording::stale_keys(self.world), anchor));

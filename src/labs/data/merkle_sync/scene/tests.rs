@@ -8,7 +8,8 @@ use crate::merkle_sync::LAB;
 hb_test_support::lab_helpers!(MerkleSync);
 
 fn final_scene(link: &str) -> Scene {
-    draw(&simulate(link), Micros::END, Canvas::Wide)
+    let history = simulate(link);
+    draw(&history, history.end(), Canvas::Wide)
 }
 
 #[test]

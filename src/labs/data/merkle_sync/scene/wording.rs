@@ -1,17 +1,17 @@
 //! The scene's text.
 
 use hb_sim::Explanation;
+use hb_sim::prose::count_of;
 
 use crate::merkle_sync::MerkleSync;
-use crate::merkle_sync::world::format_keys;
 
 /// Returns the scene's text equivalent.
 pub fn description(explanation: &Explanation, world: &MerkleSync) -> String {
     format!(
         "{} Replicas A and B have Merkle trees over {}. B missed writes to {}. {}",
         explanation.headline,
-        format_keys(world.params().keys),
-        format_keys(world.params().differences),
+        count_of(world.params().keys.into(), "key"),
+        count_of(world.params().differences.into(), "key"),
         explanation.callout.as_deref().unwrap_or_default()
     )
 }
@@ -22,7 +22,7 @@ pub fn stale_keys(world: &MerkleSync) -> String {
     match world.replicas().stale_keys.as_slice() {
         [] => "No key is stale".to_owned(),
         [key] => format!("Key {key} {singular} stale"),
-        keys => format!("{} {plural} stale", format_keys(hb_sim::cast(keys.len()))),
+        keys => format!("{} {plural} stale", count_of(hb_sim::cast(keys.len()), "key")),
     }
 }
 
