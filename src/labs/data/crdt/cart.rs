@@ -7,8 +7,8 @@ use std::cmp::Ordering;
 
 use serde::Serialize;
 
-use super::params::CartKind;
 use super::data_types::{MAX_PHONES, Value, VectorClock, format_vector};
+use super::params::CartKind;
 use hb_sim::prose::machine_letter;
 use hb_theory::clocks::vector;
 

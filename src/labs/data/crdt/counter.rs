@@ -6,8 +6,8 @@ use std::array::from_fn;
 
 use serde::Serialize;
 
-use super::params::CounterKind;
 use super::data_types::{MAX_PHONES, Value, format_vector, only_entry};
+use super::params::CounterKind;
 
 /// The fixed-point scale. Values are stored in hundredths so that fractional averages are visible.
 pub const SCALE: i64 = 100;

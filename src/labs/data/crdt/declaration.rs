@@ -1,6 +1,7 @@
 //! Declaration of the `crdt` lab: scenarios, metrics, and reference results.
 
 use super::narration::node_letter;
+use super::views::EDITOR;
 use super::world::Crdt;
 use super::{params, protocol, typing};
 use hb_sim::model_check::Limits;
@@ -37,17 +38,23 @@ pub static LAB: Lab = Lab {
 };
 
 /// The IDs of the actions that add each item.
-pub(super) const ADD_ITEM_IDS: [&str; 3] = ["put-milk", "put-eggs", "put-bread"];
+pub const ADD_ITEM_IDS: [&str; 3] = ["put-milk", "put-eggs", "put-bread"];
 /// The IDs of the actions that remove each item.
-pub(super) const REMOVE_ITEM_IDS: [&str; 3] = ["take-milk", "take-eggs", "take-bread"];
+pub const REMOVE_ITEM_IDS: [&str; 3] = ["take-milk", "take-eggs", "take-bread"];
 
 // Action IDs have their own constants so that they can be used as patterns.
-pub(super) const SEND_ACTION: &str = "send";
-pub(super) const RESEND_ACTION: &str = "repeat";
-pub(super) const PARTITION_ACTION: &str = "line";
-pub(super) const TRANSFER_ACTION: &str = "transfer";
-pub(super) const INCREMENT_ACTION: &str = "add";
-pub(super) const DECREMENT_ACTION: &str = "subtract";
+/// The ID of the action that sends a phone's state.
+pub const SEND_ACTION: &str = "send";
+/// The ID of the action that delivers the last message again.
+pub const RESEND_ACTION: &str = "repeat";
+/// The ID of the action that partitions or heals the network.
+pub const PARTITION_ACTION: &str = "line";
+/// The ID of the action that gives away some of a bounded counter's rights.
+pub const TRANSFER_ACTION: &str = "transfer";
+/// The ID of the action that adds to a counter.
+pub const INCREMENT_ACTION: &str = "add";
+/// The ID of the action that subtracts from a counter.
+pub const DECREMENT_ACTION: &str = "subtract";
 
 const AMOUNT: Parameter =
     Parameter::count("amount", "Amount", (1, 100), 1).help("size of the change");
@@ -126,14 +133,14 @@ const SCENARIOS: &[Scenario] = &[
             "data=empty;cart=or-set;do=10ms:put-milk:n1,20ms:line,30ms:take-milk:n1,\
              40ms:put-milk:n2",
         )
-        .visualization("replicas")
+        .visualization(EDITOR)
         .prompt(
             "Phone A removed the milk while B added it again. Compare B’s tag with what A has \
              seen, then heal the partition.",
         ),
     Scenario::new("text", "Offline text editing")
         .run("data=note;input=4:4:tea,8:0:_20and_20jam;do=10ms:line,20ms:type:n1:1,30ms:type:n2:2")
-        .visualization("replicas")
+        .visualization(EDITOR)
         .prompt(
             "While offline, A replaced “milk” and B typed after it. Type anything on both \
              phones, then heal the partition. What goes wrong without tombstones?",
@@ -143,7 +150,7 @@ const SCENARIOS: &[Scenario] = &[
             "data=parentheses;text=fractional;input=1:0:red,1:0:tin;do=10ms:line,20ms:type:n1:1,\
              30ms:type:n2:2,40ms:line",
         )
-        .visualization("replicas")
+        .visualization(EDITOR)
         .prompt(
             "Phone A typed “red” while B typed “tin.” The phones converged, but on nonsense. Find \
              a text type that keeps each word together.",
@@ -154,7 +161,7 @@ const SCENARIOS: &[Scenario] = &[
              20ms:type:n1:1,30ms:type:n1:2,40ms:type:n1:3,50ms:type:n2:4,60ms:type:n2:5,\
              70ms:type:n2:6,80ms:line",
         )
-        .visualization("replicas")
+        .visualization(EDITOR)
         .prompt(
             "Each word was typed last letter first, the way you’d add items to the top of a list. \
              Now RGA interleaves them too. Try Fugue.",
@@ -164,7 +171,7 @@ const SCENARIOS: &[Scenario] = &[
             "data=note;text=no-tiebreaker;input=4:0:oat_20,9:0:_20_54hanks;do=10ms:line,\
              20ms:type:n1:1,30ms:type:n2:2,40ms:line",
         )
-        .visualization("replicas")
+        .visualization(EDITOR)
         .prompt(
             "This merge has a bug, but these edits don’t trigger it. Under Analyze, open “Break \
              it” to search for the shortest run that diverges. Then search again with RGA.",

@@ -3,11 +3,11 @@
 
 use super::cart::item_names;
 use super::counter::SCALE;
+use super::data_types::{DataKind, Edit, Value, VectorClock};
 use super::explanation::explain_overdraft;
 use super::narration::describe_value;
 use super::outcome::Overdraft;
 use super::replicas::Replicas;
-use super::data_types::{DataKind, Edit, Value, VectorClock};
 use hb_sim::prose::machine_letter;
 use hb_sim::{Property, join_names, violated};
 

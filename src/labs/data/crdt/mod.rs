@@ -6,9 +6,11 @@
 
 mod cart;
 mod counter;
+mod data_types;
 mod declaration;
 mod explanation;
 mod invariants;
+mod moment;
 mod narration;
 mod offers;
 mod outcome;
@@ -18,18 +20,23 @@ mod protocol;
 mod random_tests;
 mod replicas;
 pub mod scene;
-mod data_types;
-mod moment;
+pub mod screens;
 mod steps;
 mod tests;
-mod text;
-mod typing;
+pub mod text;
+pub mod typing;
 mod views;
 mod world;
 
-pub use declaration::LAB;
+pub use cart::ITEMS;
+pub use data_types::{DataKind, State, Value};
 use declaration::Metric;
+pub use declaration::{
+    ADD_ITEM_IDS, DECREMENT_ACTION, INCREMENT_ACTION, LAB, PARTITION_ACTION, REMOVE_ITEM_IDS,
+    RESEND_ACTION, SEND_ACTION, TRANSFER_ACTION,
+};
+pub use narration::node_letter;
+pub use replicas::Verdict;
 use replicas::{Event, EventKind, Replicas};
-use data_types::{DataKind, State, Value};
+pub use views::{EDITOR, views};
 pub use world::Crdt;
-pub use views::views;

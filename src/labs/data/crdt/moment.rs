@@ -3,8 +3,8 @@
 use hb_sim::{History, Micros};
 use hb_theory::clocks::vector;
 
-use super::replicas::Merge;
 use super::data_types::{Edit, MAX_PHONES};
+use super::replicas::Merge;
 use super::{Crdt, Event, EventKind, Replicas, Value};
 
 /// The run at one time.

@@ -4,8 +4,8 @@ use std::fmt::Display;
 
 use super::cart::{Cart, ITEMS, Items};
 use super::counter::{Counter, MergeRule};
-use super::replicas::{Event, EventKind, Merge, Replicas};
 use super::data_types::{Edit, State, Value, VectorClock, excerpt};
+use super::replicas::{Event, EventKind, Merge, Replicas};
 use hb_sim::prose::{count_of, machine_letter};
 
 /// Returns the letter of the phone with this node number, which starts at 1.

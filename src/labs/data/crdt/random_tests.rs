@@ -5,9 +5,9 @@ use hb_test_support::Sample;
 
 use super::cart::Cart;
 use super::counter::Counter;
+use super::data_types::Edit;
 use super::outcome::{Flaw, Outcome, OverdraftCause};
 use super::replicas::Verdict;
-use super::data_types::Edit;
 use super::{Crdt, EventKind, State, scene};
 
 hb_test_support::random_run_tests!(scene, check);

@@ -3,13 +3,13 @@
 use serde::Serialize;
 
 use super::counter::{Counter, MergeRule, SCALE};
+use super::data_types::{DataKind, Edit, MAX_PHONES, State, Value, VectorClock, only_entry};
 use super::declaration::{
     ADD_ITEM_IDS, DECREMENT_ACTION, INCREMENT_ACTION, REMOVE_ITEM_IDS, RESEND_ACTION, SEND_ACTION,
     TRANSFER_ACTION, TYPE,
 };
 use super::invariants::{self, EditRecord};
 use super::params::{self, CounterKind};
-use super::data_types::{DataKind, Edit, MAX_PHONES, State, Value, VectorClock, only_entry};
 use super::text::Splice;
 use hb_sim::{Action, ActionTarget, Config, cast};
 use hb_theory::clocks::vector;

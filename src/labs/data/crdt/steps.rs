@@ -1,60 +1,95 @@
-//! A timeline of the latest steps: each phone's value after each step, and the messages that
-//! produced it.
+//! A space-time diagram of the latest steps: each phone's value after each one, and the messages
+//! that produced it.
 
-use leptos::prelude::*;
-
-use crate::crdt::cart::item_names;
-use crate::crdt::narration::{edit_label, node_letter};
-use crate::crdt::replicas::Message;
-use crate::crdt::{Crdt, Event, EventKind, Replicas, Value};
-use hb_components::diagrams::svg_figure::SvgFigure;
-use hb_components::draw::drawing::{Point, label, path};
-use hb_components::draw::frame::{Bounds, Frame};
-use hb_components::draw::scale::Scale;
-use hb_components::draw::shape::svg;
-use hb_components::player::playback::Player;
+use hb_diagram::scene::{
+    Canvas, Group, Label, Link, Mark, Point, Rect, Route, Scene, Sign, Symbol, Tone, text_width,
+};
+use hb_lab_views::Frame;
+use hb_sim::History;
 use hb_sim::prose::machine_letter;
-use hb_sim::{History, Micros, cast};
 
-/// The number of columns that fit.
-const COLUMNS: u32 = 6;
-/// The center of the first column.
-const LEFT: f64 = 50.0;
-/// The center of the first lane.
-const TOP: f64 = 52.0;
-/// Half the width of a value's box.
-const CHIP_HALF_WIDTH: f64 = 24.0;
+use super::cart::item_names;
+use super::narration::edit_label;
+use super::replicas::{Message, Phone};
+use super::scene::tone_of;
+use super::{Crdt, DataKind, Event, EventKind, Replicas, Value, Verdict};
+
 /// The line height within a value's box.
 const LINE_HEIGHT: f64 = 15.0;
+/// The gap between an arrow and a box.
+const ARROW_GAP: f64 = 2.0;
 
-/// The view state at a point in time.
-#[derive(Clone, Debug, PartialEq)]
-struct Snapshot {
-    bounds: Bounds,
-    has_tall_chips: bool,
-    phones: u16,
-    columns: Vec<Column>,
+/// Draws as many of the steps up to the playhead as fit.
+pub fn draw(frame: &Frame<'_, Crdt>, canvas: Canvas) -> Scene {
+    let history = frame.history;
+    let last = history.count_until(frame.at);
+    let layout = Layout::new(canvas, &history.start().replicas, last);
+    let all = frame.derived(Step::all);
+    let steps = all.get(layout.first..=last).unwrap_or_default();
+
+    let sentences: Vec<String> = steps.iter().map(Step::description).collect();
+    let description = format!("Each phone’s value after each step. {}.", sentences.join("; "));
+    let mut scene = Scene::new(canvas, description);
+
+    for index in 0..layout.phones {
+        let name = format!("{}{}", canvas.pick("", "Phone "), machine_letter(index));
+        let anchor = Point::new(layout.area.left / 2.0, layout.cell(last, index).center().y);
+        scene.add(&name, Label::new(&name, anchor, tone_of(index)));
+    }
+    for step in steps {
+        add_step(&mut scene, &layout, step);
+    }
+
+    let is_account = history.start().replicas.data() == DataKind::Account;
+    let note = if is_account {
+        "✗ marks a wrong or overdrawn balance"
+    } else {
+        "✗ marks a wrong value"
+    };
+    scene.add("note", Label::note(note, layout.area.below(10.0)));
+    scene
 }
 
-/// The state of the phones after a step.
-#[derive(Clone, Debug, PartialEq)]
-struct Column {
-    step: u32,
-    /// The step's event, or `None` for the initial state.
+/// An event, and the phones after it.
+struct Step {
+    number: usize,
+    /// Step 0 is the start, which has no event.
     event: Option<Event>,
-    is_partitioned: bool,
-    /// Each phone's value and whether it is correct.
-    values: Vec<(Value, bool)>,
+    replicas: Replicas,
 }
 
-impl Column {
-    fn new(step: u32, event: Option<Event>, replicas: &Replicas) -> Self {
-        let values = replicas.phones().iter().map(|phone| {
-            let actual = phone.state.value();
-            let is_correct = actual == replicas.expected_value(phone);
-            (actual, is_correct)
+impl Step {
+    /// Replays the run. Seeking by time couldn't tell simultaneous steps apart.
+    fn all(history: &History<Crdt>) -> Vec<Self> {
+        let mut steps = Vec::new();
+        history.replay(|_, world| {
+            let number = steps.len();
+            // An action that doesn't apply to the data isn't a step.
+            if world.steps as usize == number {
+                let entry = number.checked_sub(1).and_then(|index| history.entries().get(index));
+                let event = entry.map(|entry| entry.event.clone());
+                steps.push(Self { number, event, replicas: world.replicas.clone() });
+            }
         });
-        Self { step, event, is_partitioned: replicas.is_partitioned(), values: values.collect() }
+        steps
+    }
+
+    /// Says what is wrong with a phone's value, if anything.
+    fn problem(&self, phone: &Phone) -> Option<&'static str> {
+        match self.replicas.verdict(phone) {
+            Verdict::Wrong => Some("wrong"),
+            Verdict::Overdrawn => Some("overdrawn"),
+            Verdict::Behind | Verdict::Correct => None,
+        }
+    }
+
+    fn description(&self) -> String {
+        let values = self.replicas.phones().iter().enumerate().map(|(index, phone)| {
+            let value = self.replicas.data().format_value(phone.state.value());
+            let problem = self.problem(phone).map(|problem| format!(" ({problem})"));
+            format!("{} {value}{}", machine_letter(index), problem.unwrap_or_default())
+        });
+        format!("{}: {}", self.heading(), values.collect::<Vec<_>>().join(", "))
     }
 
     fn event_kind(&self) -> Option<&EventKind> {
@@ -65,7 +100,7 @@ impl Column {
         let word = match self.event_kind() {
             Some(EventKind::Edited(_, edit, _)) => return edit_label(edit),
             Some(EventKind::Rejected(..)) => "rejected",
-            Some(EventKind::Partitioned) => "split",
+            Some(EventKind::Partitioned) => "partition",
             Some(EventKind::Healed) => "heal",
             Some(EventKind::Sent) => "send",
             Some(EventKind::Redelivered) => "resend",
@@ -83,184 +118,165 @@ impl Column {
     }
 }
 
-impl Snapshot {
-    fn at(bounds: Bounds, history: &History<Crdt>, at: Micros) -> Self {
-        let start = &history.start().replicas;
-        let count = cast::<u32>(history.count_until(at));
-        let is_visible = |step| step <= count && count < step + COLUMNS;
+/// A grid with a column for each step and a row for each phone.
+struct Layout {
+    area: Rect,
+    columns: usize,
+    phones: usize,
+    /// The number of the step in the first column.
+    first: usize,
+    box_width: f64,
+    box_height: f64,
+}
 
-        let steps = (1..).zip(history.entries()).filter(|(step, _)| is_visible(*step));
-        let steps = steps.map(|(step, entry)| {
-            Column::new(step, Some(entry.event.clone()), &history.world_at(entry.at).replicas)
-        });
-        let first = is_visible(0).then(|| Column::new(0, None, start));
-
+impl Layout {
+    fn new(canvas: Canvas, replicas: &Replicas, last_step: usize) -> Self {
+        let columns = canvas.pick(5, 7);
+        let has_lines = replicas.data().is_cart() || replicas.data().is_text();
         Self {
-            bounds,
-            has_tall_chips: start.data().is_cart() || start.data().is_text(),
-            phones: cast::<u16>(start.phones().len()),
-            columns: first.into_iter().chain(steps).collect(),
+            area: canvas
+                .pick(Rect::new(22.0, 28.0, 310.0, 238.0), Rect::new(70.0, 44.0, 580.0, 346.0)),
+            columns,
+            phones: replicas.phones().len(),
+            first: (last_step + 1).saturating_sub(columns),
+            box_width: canvas.pick(46.0, 58.0),
+            box_height: if has_lines { 50.0 } else { canvas.pick(28.0, 36.0) },
         }
     }
 
-    /// Returns a step's x coordinate. Steps that have scrolled out of view map to the left edge.
-    fn x(&self, step: u32) -> f64 {
-        let first = self.columns.first().map_or(0, |column| column.step);
-        let index = step.checked_sub(first);
-        index.map_or(LEFT - CHIP_HALF_WIDTH, |index| {
-            Scale::linear((0, COLUMNS - 1), (LEFT, self.bounds.width - 26.0)).map(index)
-        })
+    fn cell(&self, step: usize, phone: usize) -> Rect {
+        self.area.column(step.saturating_sub(self.first), self.columns).row(phone, self.phones)
     }
 
-    /// Returns the y coordinate of a phone's lane.
-    fn y(&self, index: usize) -> f64 {
-        let top = self.bounds.y(TOP);
-        let bottom = self.bounds.height - self.bounds.y(28.0);
-        Scale::linear((0, usize::from(self.phones - 1)), (top, bottom)).map(index)
+    fn value(&self, step: usize, phone: usize) -> Rect {
+        Rect::around(self.cell(step, phone).center(), self.box_width, self.box_height)
     }
 
-    /// Returns half the height of a value's box.
-    fn half_height(&self) -> f64 {
-        if self.has_tall_chips { 24.0 } else { 14.0 }
-    }
-}
-
-/// Renders the steps up to the playback cursor.
-pub fn view(player: Player<Crdt>) -> AnyView {
-    let frame = Frame::new(220.0);
-    let at = player.playback.at_on_event();
-    let snapshot =
-        Memo::new(move |_| player.history.with(|history| Snapshot::at(frame.get(), history, at())));
-    view! {
-        <SvgFigure class="crdt-steps" frame label=move || snapshot.with(describe_steps)>
-            {move || snapshot.with(draw)}
-        </SvgFigure>
-    }
-    .into_any()
-}
-
-fn draw(snapshot: &Snapshot) -> Vec<AnyView> {
-    let mut elements = Vec::new();
-    for index in 0..usize::from(snapshot.phones) {
-        let y = snapshot.y(index);
-        elements.push(path(
-            "crdt-lane",
-            format!("M{} {y}H{}", LEFT - CHIP_HALF_WIDTH, snapshot.bounds.width),
-        ));
-        elements.push(text("crdt-name", 10.0, y + 5.0, machine_letter(index)));
-    }
-
-    for column in &snapshot.columns {
-        let x = snapshot.x(column.step);
-        elements.push(text("crdt-step", x, 14.0, column.heading()));
-        for index in (1..column.values.len()).filter(|_| column.is_partitioned) {
-            let y = snapshot.y(index - 1).midpoint(snapshot.y(index));
-            elements.push(path("crdt-cut", format!("M{:.1} {y}h52", x - 26.0)));
+    /// Routes a message from the value that it carried to the value that it produced.
+    fn route(&self, message: &Message, delivered: usize) -> Route {
+        let sent = message.step as usize;
+        let from = self.value(sent, message.from).expanded(ARROW_GAP);
+        let to = self.value(delivered, message.to).expanded(ARROW_GAP);
+        let (mut start, end) = if message.from < message.to {
+            (from.bottom_center(), to.top_center())
+        } else {
+            (from.top_center(), to.bottom_center())
+        };
+        if sent < self.first {
+            start.x = self.area.left;
         }
-        elements.extend(arrows(snapshot, column));
+        if message.from.abs_diff(message.to) == 1 {
+            return Route::straight(start, end);
+        }
+
+        // Pass the middle phone in the gap before its box. Halfway along, a cubic curve is three
+        // quarters of the way to its control points.
+        let middle = start.toward(end, 0.5);
+        let gap = self.cell(delivered, 1).left_center();
+        let x = middle.toward(gap, 4.0 / 3.0).x;
+        let control = |fraction| Point::new(x, start.toward(end, fraction).y);
+        Route([start, control(0.2), control(0.8), end])
+    }
+}
+
+/// Draws a step's column, and the messages that were delivered in it.
+fn add_step(scene: &mut Scene, layout: &Layout, step: &Step) {
+    let number = step.number;
+    let tone = match step.event_kind() {
+        Some(EventKind::Edited(origin, ..)) => tone_of(*origin),
+        Some(EventKind::Partitioned | EventKind::Rejected(..)) => Tone::Red,
+        _ => Tone::Ink,
+    };
+    let heading = Label::new(step.heading(), layout.cell(number, 0).above(10.0), tone);
+    scene.add(format!("{number}/heading"), heading);
+
+    for (index, phone) in step.replicas.phones().iter().enumerate() {
+        add_value(scene, layout, step, index, phone);
+    }
+    if step.replicas.is_partitioned() {
+        let cells = (1..layout.phones).map(|index| layout.cell(number, index));
+        let borders = cells.map(|cell| [cell.left, cell.right].map(|x| Point::new(x, cell.top)));
+        scene.add(
+            format!("{number}/partition"),
+            Mark::lines(borders, Tone::Red).width(1.2).dashed(),
+        );
     }
 
-    // Draw values last so that arrows don't cross them.
-    for column in &snapshot.columns {
-        elements.extend((0..column.values.len()).map(|index| chip(snapshot, column, index)));
+    let is_duplicate = step.event_kind() == Some(&EventKind::Redelivered);
+    let arrow = if is_duplicate { Link::dashed_arrow } else { Link::arrow };
+    for (index, merge) in step.event.iter().flat_map(|event| &event.merges).enumerate() {
+        let route = layout.route(&merge.message, number);
+        scene.add(format!("{number}/message/{index}"), arrow(route, tone_of(merge.message.from)));
     }
-    elements
 }
 
-/// Draws the messages delivered in a step, each starting from the step in which it was sent.
-fn arrows(snapshot: &Snapshot, column: &Column) -> Vec<AnyView> {
-    let class = match column.event_kind() {
-        Some(EventKind::Redelivered) => "crdt-message crdt-duplicate",
-        _ => "crdt-message",
-    };
-    let draw_message = |message: &Message| {
-        // The arrow connects the edges of the two boxes that face each other.
-        let half_height = snapshot.half_height();
-        let edge = if message.from < message.to { half_height } else { -half_height };
-        let from = (snapshot.x(message.step), snapshot.y(message.from) + edge);
-        let to = (snapshot.x(column.step), snapshot.y(message.to) - edge);
-        arrow(class, from, to)
-    };
+/// Draws a phone's value, in an outlined box if the step affected it.
+fn add_value(scene: &mut Scene, layout: &Layout, step: &Step, index: usize, phone: &Phone) {
+    let key = format!("{}/{}", step.number, machine_letter(index));
+    let bounds = layout.value(step.number, index);
+    let tone = if step.affects(index) { tone_of(index) } else { Tone::Gray };
+    if step.affects(index) {
+        scene.add(&key, Group { bounds, tone });
+    } else {
+        scene.add(format!("{key}/unchanged"), Mark::area(bounds, 8.0, tone));
+    }
 
-    let merges = column.event.iter().flat_map(|event| &event.merges);
-    merges.flat_map(|merge| draw_message(&merge.message)).collect()
+    let lines = value_lines(step.replicas.data(), phone.state.value());
+    let text_area = Rect::around(bounds.center(), bounds.width(), LINE_HEIGHT * lines.len() as f64);
+    for (row, line) in lines.iter().enumerate() {
+        let fits = text_width(line) < layout.cell(step.number, index).width();
+        let anchor = text_area.row(row, lines.len()).center();
+        scene.add(format!("{key}/{row}"), Label::new(if fits { line } else { "…" }, anchor, tone));
+    }
+
+    if step.problem(phone).is_some() {
+        let center = Point::new(bounds.right, bounds.top);
+        scene.add(
+            format!("{key}/problem"),
+            Symbol { sign: Sign::Cross, center, size: 14.0, tone: Tone::Red },
+        );
+    }
 }
 
-/// Draws the shaft and the head of a straight arrow.
-fn arrow(class: &'static str, (from_x, from_y): Point, (x, y): Point) -> [AnyView; 2] {
-    // (dx, dy) points along the arrow, and is half as long as the head is wide.
-    let length = libm::hypot(x - from_x, y - from_y);
-    let dx = 4.0 * (x - from_x) / length;
-    let dy = 4.0 * (y - from_y) / length;
-    let back_x = x - 2.5 * dx;
-    let back_y = y - 2.5 * dy;
-
-    let shaft = format!("M{from_x:.1} {from_y:.1}L{back_x:.1} {back_y:.1}");
-    let head = format!(
-        "M{x:.1} {y:.1}L{:.1} {:.1}L{:.1} {:.1}z",
-        back_x - dy,
-        back_y + dx,
-        back_x + dy,
-        back_y - dx
-    );
-    [path(class, shaft), path("crdt-tip", head)]
-}
-
-/// Draws a phone's value after a step, with a cross if it is wrong.
-fn chip(snapshot: &Snapshot, column: &Column, index: usize) -> AnyView {
-    let (value, is_correct) = column.values[index].clone();
-    let lines = match value {
-        Value::Number(_) => vec![value.to_text()],
-        Value::Text(_) => vec![value.size().to_string(), "chars".to_owned()],
-        Value::Items(_) if value.size() == 0 => vec!["–".to_owned()],
+fn value_lines(data: DataKind, value: Value) -> Vec<String> {
+    match value {
+        Value::Number(_) => vec![data.format_value(value)],
+        Value::Text(_) => vec!["length".to_owned(), value.size().to_string()],
+        Value::Items(_) if value.size() == 0 => vec!["empty".to_owned()],
         Value::Items(items) => item_names(items).into_iter().map(str::to_owned).collect(),
-    };
-    let top = 5.0 - LINE_HEIGHT / 2.0 * f64::from(cast::<u8>(lines.len() - 1));
-    let lines = (0..)
-        .zip(lines)
-        .map(|(row, line)| text("crdt-value", 0.0, top + LINE_HEIGHT * f64::from(row), line));
-
-    let half_height = snapshot.half_height();
-    let cross = (!is_correct)
-        .then(|| path("crdt-cross", format!("M15 {}l8 8m0 -8l-8 8", -half_height - 11.0)));
-
-    svg! {
-        <g
-            class={format!("crdt-chip lane-{}", index + 1)}
-            transform={format!("translate({:.1} {})", snapshot.x(column.step), snapshot.y(index))}
-            data-touched={column.affects(index).to_string()}
-            data-wrong={(!is_correct).to_string()}
-        >
-            <rect
-                x={-CHIP_HALF_WIDTH}
-                y={-half_height}
-                width={2.0 * CHIP_HALF_WIDTH}
-                height={2.0 * half_height}
-                rx="6"
-            />
-            {lines.collect_view()}
-            {cross}
-        </g>
     }
-    .into_any()
 }
 
-fn text(class: &'static str, x: f64, y: f64, content: String) -> AnyView {
-    label(class, (x, y), "middle", content)
-}
+#[cfg(test)]
+mod tests {
+    use hb_lab_views::Context;
 
-/// Returns the timeline's accessible description.
-fn describe_steps(snapshot: &Snapshot) -> String {
-    let columns = snapshot.columns.iter().map(|column| {
-        let values = (1..).zip(&column.values).map(|(node, (value, is_correct))| {
-            format!(
-                "{} {}{}",
-                node_letter(node),
-                value.to_text(),
-                if *is_correct { "" } else { " (wrong)" }
-            )
-        });
-        format!("{}: {}", column.heading(), values.collect::<Vec<_>>().join(", "))
-    });
-    format!("Each phone’s value after each step. {}.", columns.collect::<Vec<_>>().join("; "))
+    use super::*;
+
+    hb_test_support::lab_helpers!(Crdt);
+
+    fn text(link: &str, key: &str) -> Option<String> {
+        draw(&Context::simulate(&parse_run(link)).frame().unwrap(), Canvas::Narrow).text_of(key)
+    }
+
+    #[test]
+    fn the_steps_end_at_the_playhead() {
+        assert_eq!(text("scenario=likes;at=25ms", "2/A/0").unwrap(), "13");
+        assert_eq!(text("scenario=likes;at=25ms", "3/heading"), None);
+    }
+
+    #[test]
+    fn simultaneous_steps_have_their_own_values() {
+        let link = "do=1ms:add:n1:1,1ms:add:n1:2;at=end";
+        assert_eq!(text(link, "1/A/0").unwrap(), "11");
+        assert_eq!(text(link, "2/A/0").unwrap(), "13");
+    }
+
+    #[test]
+    fn wrong_and_overdrawn_values_are_marked_as_in_the_scene() {
+        for link in ["scenario=likes;at=end", "scenario=account;at=end"] {
+            assert!(text(link, "3/A/problem").is_none(), "{link}");
+            assert!(text(link, "4/A/problem").is_some(), "{link}");
+        }
+    }
 }

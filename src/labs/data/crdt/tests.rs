@@ -10,8 +10,8 @@ use super::narration::labeled_state_lines;
 use super::{Crdt, LAB, Metric, params};
 use hb_sim::{
     Action, ActionTarget, History, InvariantStatus, Micros, Random, Run, TargetKind, World, link,
-    offer,
 };
+use hb_test_support::offers_at;
 
 hb_test_support::lab_helpers!(Crdt);
 
@@ -195,7 +195,7 @@ fn offers_fit_the_data_and_the_network() {
         ("scenario=text", ActionTarget::Link(1, 2), "Heal, Send A → B, Send B → A"),
         ("scenario=likes", ActionTarget::World, "Partition, Resend A → B"),
     ] {
-        let offers = offer::available(simulate(link).last(), &parse_run(link), selection);
+        let offers = offers_at(&Run { cursor: Micros::END, ..parse_run(link) }, selection);
         let usable = offers.into_iter().filter(|offer| offer.action(Micros::ZERO).is_some());
         assert_eq!(Vec::from_iter(usable.map(|offer| offer.label)).join(", "), expected);
     }

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use super::data_types::Edit;
 use super::outcome::Outcome;
 use super::replicas::{Event, EventKind, Replicas};
-use super::data_types::Edit;
 use super::text::Splice;
 use super::{LAB, Metric, invariants, narration, offers, typing};
 use hb_sim::{
@@ -23,7 +23,7 @@ pub struct Crdt {
     /// The text edits that `type` actions refer to.
     splices: Arc<[Splice]>,
     /// The number of events so far.
-    steps: u32,
+    pub(super) steps: u32,
     queue: Queue<()>,
 }
 

@@ -7,10 +7,9 @@
 use leptos::html::Textarea;
 use leptos::prelude::*;
 
-use crate::crdt::narration::node_letter;
-use crate::crdt::text::{Anchor, CAPACITY, Character, Splice, Text};
-use crate::crdt::typing;
 use hb_components::player::playback::Playback;
+use hb_labs::crdt::text::{Anchor, CAPACITY, Character, Splice, Text};
+use hb_labs::crdt::{node_letter, typing};
 use hb_sim::{Micros, Run, cast};
 
 /// Renders the editor for phone `node`, whose replica is `text`.

@@ -5,74 +5,17 @@
 
 use leptos::prelude::*;
 
-use super::editor;
-use crate::crdt::cart::{Cart, ITEMS};
-use crate::crdt::counter::Counter;
-use crate::crdt::declaration::{
-    ADD_ITEM_IDS, DECREMENT_ACTION, INCREMENT_ACTION, PARTITION_ACTION, REMOVE_ITEM_IDS,
-    RESEND_ACTION, SEND_ACTION, TRANSFER,
-};
-use crate::crdt::narration::{edit_label, increment_label, labeled_state_lines, node_letter};
-use crate::crdt::{Crdt, DataKind, Event, EventKind, State, Value};
+use super::field;
 use hb_components::player::playback::{Playback, Player};
-use hb_sim::prose::machine_letter;
-use hb_sim::{ActionTarget, History, Micros};
+use hb_labs::crdt::screens::{Screen, Snapshot};
+use hb_labs::crdt::{
+    ADD_ITEM_IDS, Crdt, DECREMENT_ACTION, DataKind, INCREMENT_ACTION, ITEMS, PARTITION_ACTION,
+    REMOVE_ITEM_IDS, RESEND_ACTION, SEND_ACTION, State, TRANSFER_ACTION, Verdict, node_letter,
+};
+use hb_sim::ActionTarget;
 
 /// The maximum number of likes drawn as individual pips.
 const MAX_PIPS: i64 = 30;
-
-/// The view state at a point in time.
-#[derive(Clone, Debug, PartialEq)]
-struct Snapshot {
-    data: DataKind,
-    is_partitioned: bool,
-    is_bounded: bool,
-    screens: Vec<Screen>,
-}
-
-/// One phone's screen.
-#[derive(Clone, Debug, PartialEq)]
-struct Screen {
-    state: State,
-    actual: Value,
-    expected: Value,
-    is_offline: bool,
-    /// Whether every other phone shows the same value.
-    is_in_sync: bool,
-    state_lines: Vec<String>,
-    /// A note on the last event that affected this phone.
-    last_event: String,
-}
-
-impl Snapshot {
-    fn at(history: &History<Crdt>, at: Micros) -> Self {
-        let replicas = history.world_at(at).replicas;
-        let past = &history.entries()[..history.count_until(at)];
-
-        let screens = replicas.phones().iter().enumerate().map(|(index, phone)| {
-            let last = past.iter().rev().find_map(|entry| event_note(&entry.event, index));
-            Screen {
-                state: phone.state.clone(),
-                actual: phone.state.value(),
-                expected: replicas.expected_value(phone),
-                is_offline: replicas.is_partitioned(),
-                is_in_sync: replicas
-                    .phones()
-                    .iter()
-                    .all(|other| other.state.value() == phone.state.value()),
-                state_lines: labeled_state_lines(&phone.state, replicas.phones().len()),
-                last_event: last.unwrap_or_else(|| "no edits yet".to_owned()),
-            }
-        });
-
-        Self {
-            data: replicas.data(),
-            is_partitioned: replicas.is_partitioned(),
-            is_bounded: replicas.is_bounded(),
-            screens: screens.collect(),
-        }
-    }
-}
 
 /// Renders the phones at the playback cursor.
 pub fn view(player: Player<Crdt>) -> AnyView {
@@ -116,68 +59,6 @@ pub fn view(player: Player<Crdt>) -> AnyView {
     .into_any()
 }
 
-/// Renders the legend entries that apply to this run.
-pub fn legend() -> AnyView {
-    let player = use_context::<Player<Crdt>>();
-    let type_specific = move || {
-        let initial_state = |history: &History<Crdt>| {
-            history.start().replicas.phones().first().map(|phone| phone.state.clone())
-        };
-        let lines = player?.history.with(|history| initial_state(history)).map(legend_lines)?;
-        Some(lines.iter().map(|line| view! { <li>{*line}</li> }).collect_view())
-    };
-
-    view! {
-        <ul>
-            <li>
-                "Each phone is checked against the edits it has received, so two phones can have \
-                 different correct values."
-            </li>
-            <li>
-                "A phone’s internal state appears below its screen. “Send” sends that state now; \
-                 “Resend” delivers a duplicate of its last message."
-            </li>
-            {type_specific}
-        </ul>
-    }
-    .into_any()
-}
-
-/// Returns the legend entries specific to a data type.
-fn legend_lines(state: State) -> &'static [&'static str] {
-    match state {
-        State::Counter(Counter::GrowOnly(_)) => {
-            &["“9 by A, 6 by B” shows each phone’s increments. The event log shows this as [9,6]."]
-        }
-        State::Counter(Counter::PositiveNegative(..)) => {
-            &["“9 by A, 6 by B” shows each phone’s count. The event log shows this as [9,6], \
-               with P for increments and N for decrements."]
-        }
-        State::Cart(Cart::MvRegister(_)) => {
-            &["“Seen 2 from A” is the version vector [2,0]: this cart includes two edits from A \
-               and none from B."]
-        }
-        State::Cart(Cart::OrSet(..)) => &[
-            "“Tag 1 from B” means the item came from B’s first add. The event log shows this as \
-             (B,1).",
-            "“Seen 2 from A, 0 from B” is the version vector [2,0]: this phone has seen A’s \
-             first two tags and none of B’s.",
-            "If a phone has seen a tag but no longer holds it, the tag was removed. A tag it \
-             hasn’t seen is a new add.",
-        ],
-        State::Counter(Counter::Bounded { .. }) => &[
-            "“Rights” are the amounts that each phone may still spend, as far as this phone knows.",
-        ],
-        State::Text(_) => &[
-            "Each box is a character with its ID. “10·B” was typed on B when the highest counter \
-             it had seen was 9. With fractional positions, the box shows the position.",
-            "A dashed, struck-out box is a tombstone: a deleted character that stays because \
-             others may refer to it.",
-        ],
-        _ => &[],
-    }
-}
-
 /// Renders phone `node` out of `count`.
 fn phone_view(
     playback: Playback,
@@ -192,7 +73,7 @@ fn phone_view(
     };
     let screen = if let Some(initial) = untrack(current_text) {
         let text = Memo::new(move |_| current_text().unwrap_or_else(|| initial.clone()));
-        editor::view(playback, node, text)
+        field::view(playback, node, text)
     } else if data.is_cart() {
         cart_screen(playback, snapshot, node)
     } else {
@@ -251,7 +132,7 @@ fn counter_screen(
         let to = node % count + 1;
         let link = ActionTarget::Link(node, to);
         let text = format!("Give {up} to {}", node_letter(to));
-        is_bounded.get().then(|| button(playback, TRANSFER.id, link, up, text))
+        is_bounded.get().then(|| button(playback, TRANSFER_ACTION, link, up, text))
     };
 
     let phone = ActionTarget::Node(node);
@@ -317,25 +198,18 @@ fn dispatch(playback: Playback, kind: &str, on: ActionTarget, amount: i64) {
     }
 }
 
-/// Renders the phone's name and status. Only a correct value that all phones share gets a check
-/// mark.
+/// Renders the phone's name and status. Only a connected phone with every edit gets a check mark.
 fn header(screen: &Screen, data: DataKind, node: u16) -> AnyView {
-    let is_overdrawn = data == DataKind::Account && screen.actual.size() < 0;
-    let problem = if screen.actual == screen.expected {
-        is_overdrawn.then(|| "overdrawn".to_owned())
-    } else if data.is_text() {
-        Some("diverged".to_owned())
-    } else if data.is_cart() {
-        Some("wrong".to_owned())
-    } else {
-        Some(format!("should be {}", screen.expected.to_text()))
-    };
-
-    let (status, verdict) = match problem {
-        Some(problem) => ("wrong", format!("✗ {problem}")),
-        None if screen.is_offline => ("pending", "offline".to_owned()),
-        None if screen.is_in_sync => ("synced", "✓ synced".to_owned()),
-        None => ("pending", "unsynced".to_owned()),
+    let (status, verdict) = match screen.verdict {
+        Verdict::Wrong if data.is_text() => ("wrong", "✗ diverged".to_owned()),
+        Verdict::Wrong if data.is_cart() => ("wrong", "✗ wrong".to_owned()),
+        Verdict::Wrong => ("wrong", format!("✗ should be {}", screen.expected.to_text())),
+        Verdict::Overdrawn => ("wrong", "✗ overdrawn".to_owned()),
+        Verdict::Behind | Verdict::Correct if screen.is_offline => {
+            ("pending", "offline".to_owned())
+        }
+        Verdict::Behind => ("pending", "unsynced".to_owned()),
+        Verdict::Correct => ("synced", "✓ synced".to_owned()),
     };
 
     view! {
@@ -398,32 +272,4 @@ fn state_panel(screen: &Screen) -> AnyView {
         </div>
     }
     .into_any()
-}
-
-/// Returns a short note on how an event affected a phone, if it did.
-fn event_note(event: &Event, index: usize) -> Option<String> {
-    let merge = event.merges.iter().rfind(|merge| merge.message.to == index);
-    match (&event.kind, merge) {
-        (EventKind::Edited(origin, edit, _), _) if *origin == index => {
-            Some(format!("edit: {}", edit_label(edit)))
-        }
-        (EventKind::Rejected(origin, edit, _), _) if *origin == index => {
-            Some(format!("rejected: {}", edit_label(edit)))
-        }
-        (kind, Some(merge)) => {
-            let state = &merge.message.state;
-            let received = increment_label(state).unwrap_or_else(|| state.value().to_text());
-            let suffix = if *kind == EventKind::Redelivered { " again" } else { "" };
-            let from = machine_letter(merge.message.from);
-            Some(match merge.before {
-                State::Counter(Counter::Plain(..) | Counter::LwwRegister(..)) => {
-                    format!("had {}, got {received}{suffix}", merge.before.value().to_text())
-                }
-                State::Counter(_) if merge.before == merge.after => format!("{from}: nothing new"),
-                State::Counter(_) | State::Text(_) => format!("merged {from}{suffix}"),
-                State::Cart(_) => format!("got {from}’s cart{suffix}"),
-            })
-        }
-        _ => None,
-    }
 }

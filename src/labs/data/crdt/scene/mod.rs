@@ -13,8 +13,8 @@ use hb_diagram::scene::{
 use hb_sim::{ActionTarget, History, Micros, cast};
 
 use self::layout::Layout;
-use super::moment::{Delivery, Moment};
 use super::Crdt;
+use super::moment::{Delivery, Moment};
 use super::outcome::Outcome;
 use super::replicas::{Phone, Verdict};
 
@@ -67,7 +67,7 @@ pub fn stats(history: &History<Crdt>, at: Micros) -> Vec<Stat> {
 }
 
 /// Returns the color of a phone and of what it wrote.
-const fn tone_of(phone: usize) -> Tone {
+pub(super) const fn tone_of(phone: usize) -> Tone {
     match phone {
         0 => Tone::Blue,
         1 => Tone::Purple,

@@ -8,7 +8,8 @@ use crate::crdt::LAB;
 hb_test_support::lab_helpers!(Crdt);
 
 fn final_scene(link: &str) -> Scene {
-    draw(&simulate(link), Micros::END, Canvas::Narrow)
+    let history = simulate(link);
+    draw(&history, history.end(), Canvas::Narrow)
 }
 
 #[test]

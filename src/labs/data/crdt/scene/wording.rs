@@ -3,12 +3,12 @@
 use hb_sim::Explanation;
 use hb_sim::prose::machine_letter;
 
-use crate::crdt::moment::{Attempt, Delivery, Moment};
 use crate::crdt::cart::{Cart, ITEMS};
 use crate::crdt::counter::{Counter, MergeRule};
+use crate::crdt::data_types::Edit;
+use crate::crdt::moment::{Attempt, Delivery, Moment};
 use crate::crdt::narration::{edit_label, increment_label};
 use crate::crdt::replicas::{Phone, Verdict};
-use crate::crdt::data_types::Edit;
 use crate::crdt::{DataKind, Replicas, State, Value};
 
 /// Returns a phone's name, as in the event log.

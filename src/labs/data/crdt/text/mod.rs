@@ -14,8 +14,8 @@ use std::sync::Arc;
 use serde::{Serialize, Serializer};
 use unicode_segmentation::UnicodeSegmentation;
 
-use super::params::TextKind;
 use super::data_types::VectorClock;
+use super::params::TextKind;
 use hb_theory::clocks::vector;
 pub use position::Position;
 pub use splice::Splice;
@@ -52,6 +52,7 @@ pub enum Anchor {
 /// A character and its metadata.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Character {
+    /// Its unique ID.
     pub id: Id,
     /// One grapheme cluster.
     pub grapheme: Arc<str>,
