@@ -1,7 +1,7 @@
 //! Declaration of the `consistency-checker` lab: scenarios, metrics, and reference results.
 
 use super::world::Checker;
-use super::{operation, params};
+use super::{RECORDED, TIMELINE, operation, params};
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The `consistency-checker` lab.
@@ -52,7 +52,7 @@ const SCENARIOS: &[Scenario] = &[
             "input=a:wx1:0-20,a:ry0:60-90,b:rx0:30-40,b:wy1:50-70,c:ry1:80-90,c:rx0:100-110;\
              model=causal",
         )
-        .visualization("bars")
+        .visualization(TIMELINE)
         .prompt(
             "Cleo sees y written first, and Ana sees x written first: select their names, then \
              select “sequential” to require a single order.",
@@ -68,7 +68,7 @@ const SCENARIOS: &[Scenario] = &[
         ),
     Scenario::new("quorum", "Quorum overlap isn’t enough")
         .run("input=a:wx1:20-78,b:rx1:30-40,c:rx0:56-66,c:rx1:100-110")
-        .visualization("bars")
+        .visualization(TIMELINE)
         .prompt(
             "No read misses a completed write, which is all that W + R > N guarantees, yet there’s \
              no valid order: drag Ben’s read to the right.",
@@ -78,21 +78,21 @@ const SCENARIOS: &[Scenario] = &[
             "input=a:wx1:0-16,a:rx0:32-44,b:rx1:50-60,b:wy1:70-82,c:ry1:86-96,c:rx1:106-116;\
              model=read-your-writes",
         )
-        .visualization("bars")
+        .visualization(TIMELINE)
         .prompt(
             "Ana can’t see her own write: select her read to fix that. Then make Cleo read x = 0. \
              Which guarantee fails now?",
         ),
     Scenario::new("build", "Build your own")
         .run("input=a:wx1:0-16,b:rx1:24-36;model=monotonic-reads")
-        .visualization("bars")
+        .visualization(TIMELINE)
         .prompt(
             "Ben has seen Ana’s write. Add another read for Ben, then select it so that he goes \
              back in time.",
         ),
     Scenario::new("jepsen", "Check a Jepsen history")
         .run("input=a:wx3:0-16,a:wx4:32-112,b:rx4:48-64,c:rx3:80-96")
-        .visualization("file")
+        .visualization(RECORDED)
         .prompt(
             "A write timed out, but a client read it, so the old value must not come back. Open \
              your own history file, or select Share and then “Check consistency” in the quorum or \

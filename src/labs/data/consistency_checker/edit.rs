@@ -1,6 +1,9 @@
 //! The changes that the user can make to a history. All times are in milliseconds.
 
-use super::operation::{Operation, values};
+use hb_sim::Run;
+
+use super::operation::{Operation, encode, values};
+use super::params;
 
 /// The drag step, and the shortest duration that dragging can produce.
 pub const STEP: i64 = 2;
@@ -79,6 +82,15 @@ impl Edit {
 
         Some(edited)
     }
+}
+
+/// Returns the run with an edited history. Its times already include any delay, which must not
+/// apply twice.
+///
+/// # Errors
+/// Returns a sentence for the user if the history is invalid or too long.
+pub fn with_operations(run: &Run, ops: &[Operation]) -> Result<Run, String> {
+    run.with(params::READ_WAIT, 0).with_input(&encode(ops))
 }
 
 /// Returns a write of the lowest unused value, or a read of the latest write, after all of `ops`.

@@ -5,17 +5,18 @@
 //! and the cycle they form. Recorded histories are too large for a run, so `import` checks them
 //! separately, and only for linearizability.
 
-mod conflict;
+pub mod conflict;
 mod declaration;
 pub mod edit;
 mod explanation;
 pub mod import;
 mod invariants;
+mod offers;
 pub mod operation;
 mod order;
 mod outcome;
-mod params;
-mod points;
+pub mod params;
+pub mod points;
 #[cfg(test)]
 mod random_tests;
 pub mod scene;
@@ -27,8 +28,7 @@ mod world;
 
 pub use declaration::LAB;
 use declaration::Metric;
-use operation::OpSet;
-pub use operation::Operation;
-use order::Model;
+pub use operation::{OpSet, Operation};
+pub use order::Model;
+pub use views::{RECORDED, TIMELINE, views};
 pub use world::Checker;
-pub use views::views;

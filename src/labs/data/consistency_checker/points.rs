@@ -1,4 +1,5 @@
 //! Places the instants at which operations take effect, and the lines from them to the single copy.
+//! The scene and the editor both get their points from here.
 
 use hb_diagram::scene::{Point, Rect};
 
@@ -13,7 +14,7 @@ const CLEARANCE: f64 = 3.0;
 
 /// Returns a rising x coordinate in `plot` for each bar of `order`. Each is inside its bar, unless
 /// the order rules that out, and keeps its line off the `bars` below it if it can.
-pub(super) fn place(order: &[Rect], bars: &[Rect], plot: Rect) -> Vec<f64> {
+pub fn place(order: &[Rect], bars: &[Rect], plot: Rect) -> Vec<f64> {
     let spacing = spacing(order, plot);
 
     let mut points = Vec::new();
@@ -58,10 +59,11 @@ fn crossings(x: f64, bar: Rect, bars: &[Rect]) -> usize {
     touched.map(|other| if spans(other.expanded(-2.0 * CLEARANCE), x) { 1 } else { 2 }).sum()
 }
 
-/// Returns the distance between points, which shrinks where several must share a short overlap.
+/// Returns the distance between points, which shrinks to fit a short bar or a short overlap.
 fn spacing(order: &[Rect], plot: Rect) -> f64 {
     let mut spacing = SPACING.min(plot.width() / (2 * order.len() + 1) as f64);
     for (position, earlier) in order.iter().enumerate() {
+        spacing = spacing.min(earlier.width() / 2.0);
         for (between, later) in order.iter().skip(position + 1).enumerate() {
             let overlap = later.right - earlier.left;
             if overlap >= 0.0 {
@@ -94,6 +96,43 @@ pub(super) fn line_down(start: Point, bottom: f64, boxes: &[Rect]) -> Vec<[Point
 }
 
 /// Returns whether `x` is between the sides of `area`, allowing for rounding.
-pub(super) fn spans(area: Rect, x: f64) -> bool {
+pub fn spans(area: Rect, x: f64) -> bool {
     (area.left - 0.5..=area.right + 0.5).contains(&x)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::consistency_checker::Checker;
+    use crate::consistency_checker::outcome::Outcome;
+
+    hb_test_support::lab_helpers!(Checker);
+
+    /// Counts the points that are outside their bars, on a linear axis like the editor's.
+    fn count_outside(link: &str) -> usize {
+        let history = simulate(link);
+        let span = |start: i64, end: i64| {
+            Rect::new(2.0 * start as f64, 0.0, 2.0 * (end - start) as f64, 1.0)
+        };
+        let order = Outcome::at(&history, history.end()).order;
+        let operations = order.iter().map(|index| history.last().operations()[*index]);
+        let bars: Vec<Rect> = operations.map(|op| span(op.start, op.end)).collect();
+
+        let points = place(&bars, &[], span(0, 120));
+        assert!(points.is_sorted(), "{link}");
+        bars.into_iter().zip(points).filter(|(bar, x)| !spans(*bar, *x)).count()
+    }
+
+    #[test]
+    fn points_leave_bars_only_if_not_linearizable() {
+        for (link, expected) in [
+            ("scenario=linearizable", 0),
+            ("input=a:ry0:60-90,b:wy1:50-70,c:ry0:70-80", 0),
+            ("input=a:wx1:0-2,b:rx1:60-61", 0),
+            ("model=sequential", 1),
+            ("scenario=sequential", 2),
+        ] {
+            assert_eq!(count_outside(link), expected, "{link}");
+        }
+    }
 }

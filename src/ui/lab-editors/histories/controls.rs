@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use leptos::prelude::*;
 
-use crate::consistency_checker::edit::Edit;
-use crate::consistency_checker::operation::{CLIENTS, OBJECTS, encode, values};
-use crate::consistency_checker::{Checker, Model, Operation, params};
 use hb_components::hydrate::control_group::ControlGroup;
 use hb_components::player::figure_config::Figure;
 use hb_components::player::playback::Player;
 use hb_components::player::snapshot::current_snapshot;
+use hb_labs::consistency_checker::edit::{Edit, with_operations};
+use hb_labs::consistency_checker::operation::{CLIENTS, OBJECTS, values};
+use hb_labs::consistency_checker::{Checker, Model, Operation, params};
 use hb_sim::Micros;
 
 /// Applies edits to the run and tracks the selected operation.
@@ -56,14 +56,12 @@ impl Editor {
             return false;
         };
 
-        let is_accepted = playback.edit_input(&encode(&after), coalesce);
-        if !is_accepted {
-            return false;
-        }
-
-        // The new input already includes any delay, which must not apply twice.
-        if untrack(|| playback.value(params::READ_WAIT)) != 0 {
-            playback.set_without_undo(params::READ_WAIT, 0);
+        match with_operations(&untrack(|| playback.spec()), &after) {
+            Ok(run) => playback.edit(run, coalesce),
+            Err(reason) => {
+                playback.reject(&reason);
+                return false;
+            }
         }
         if after.len() != before.len() {
             self.selection.set(None);

@@ -1,18 +1,23 @@
 //! Computes everything drawn at a given time, independent of the DOM.
 
-use super::points::point_times;
 use super::shapes::{
     BAR_HALF_HEIGHT, BarLayout, LABEL_OFFSET, LABEL_WIDTH, LEFT, arrow, arrowhead, bar_layouts,
     client_count, lane_y, time_scale,
 };
 
-use crate::consistency_checker::conflict::{Conflict, EdgeKind};
-use crate::consistency_checker::edit::axis_end;
-use crate::consistency_checker::operation::CLIENTS;
-use crate::consistency_checker::params::Client;
-use crate::consistency_checker::{Checker, OpSet, Operation};
 use hb_components::draw::drawing::{Point, circle, polyline};
 use hb_components::draw::frame::Bounds;
+use hb_diagram::scene::Rect;
+use hb_labs::consistency_checker::conflict::{Conflict, EdgeKind};
+use hb_labs::consistency_checker::edit::axis_end;
+use hb_labs::consistency_checker::operation::CLIENTS;
+use hb_labs::consistency_checker::params::Client;
+use hb_labs::consistency_checker::{Checker, OpSet, Operation, points};
+
+/// The radius of a numbered point.
+const POINT_RADIUS: f64 = 9.0;
+/// The least distance between two points at which both numbers are easy to read.
+const POINT_SPACING: f64 = 16.0;
 
 /// What pressing a label does.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -51,6 +56,7 @@ pub struct Bar {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct OrderPoint {
     pub x: f64,
+    pub y: f64,
     /// The operation's position in the order, from 1.
     pub number: usize,
 }
@@ -159,16 +165,31 @@ impl Drawing {
         let order = world.model.find_order(ops, checked, world.shown_client).unwrap_or_default();
         let operations: Vec<_> = order.iter().map(|index| ops[*index]).collect();
 
-        let mut positions = Vec::new();
-        for (index, at) in order.iter().zip(point_times(&operations, self.axis_end)) {
+        let time = time_scale(bounds, self.axis_end);
+        let span = |start, end| Rect {
+            left: time.map(start),
+            right: time.map(end),
+            top: 0.0,
+            bottom: 0.0,
+        };
+        let spans: Vec<Rect> = operations.iter().map(|op| span(op.start, op.end)).collect();
+        let placed = points::place(&spans, &[], span(0, self.axis_end));
+
+        let mut positions: Vec<Point> = Vec::new();
+        for ((index, span), x) in order.iter().zip(spans).zip(placed) {
             let bar = &mut self.bars[*index];
             let (center_x, y) = bar.layout.center;
-            let x = time_scale(bounds, self.axis_end).map(at);
-            positions.push((x, y));
-            bar.point = Some(OrderPoint { x, number: positions.len() });
-            self.points += &circle((x, y), 9.0);
+            let is_outside = !points::spans(span, x);
 
-            if !(bar.operation.start..=bar.operation.end).contains(&at) {
+            // Points that leave their bars can bunch up, so they also use a second row.
+            let is_crowded =
+                positions.iter().any(|&(left, row)| row == y && x - left < POINT_SPACING);
+            let point_y = if is_outside && is_crowded { y + POINT_SPACING } else { y };
+            positions.push((x, point_y));
+            bar.point = Some(OrderPoint { x, y: point_y, number: positions.len() });
+            self.points += &circle((x, point_y), POINT_RADIUS);
+
+            if is_outside {
                 // Alternating depths keep neighboring connectors apart.
                 let depth = if index.is_multiple_of(2) { 6.0 } else { 12.0 };
                 let edge = y + BAR_HALF_HEIGHT;

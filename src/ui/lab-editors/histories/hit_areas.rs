@@ -2,10 +2,10 @@
 //! close neighbors split the space so that targets never overlap.
 
 use super::shapes::{BUTTON_HALF_HEIGHT, LABEL_OFFSET, LEFT};
-use crate::consistency_checker::Operation;
 use hb_components::draw::drawing::rectangle;
 use hb_components::draw::frame::Bounds;
 use hb_components::draw::scale::Scale;
+use hb_labs::consistency_checker::Operation;
 
 /// The touch target size, equal to 44 pixels on a 360-pixel screen.
 const TOUCH_SIZE: f64 = 48.0;
@@ -64,7 +64,7 @@ pub fn span_path((from, to): Span, handle_x: f64) -> String {
 mod tests {
     use super::super::shapes::{bar_layouts, lane_y};
     use super::*;
-    use crate::consistency_checker::edit::{MIN_AXIS, STEP};
+    use hb_labs::consistency_checker::edit::{MIN_AXIS, STEP};
 
     const BOUNDS: Bounds = Bounds::minimum(306.0);
     /// The width that a target must exceed even between close neighbors.

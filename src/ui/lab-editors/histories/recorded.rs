@@ -5,9 +5,6 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 
 use super::controls::Editor;
-use super::{RECORDED, TIMELINE};
-use crate::consistency_checker::import::{self, Report, Request, Row, Verdict};
-use crate::consistency_checker::{Model, params};
 use hb_components::dom::task::{Task, TaskState};
 use hb_components::dom::{browser, files};
 use hb_components::draw::scale::ratio;
@@ -16,6 +13,8 @@ use hb_components::layout::figure::FullLabOnly;
 use hb_components::player::playback::Playback;
 use hb_components::site::history_handoff;
 use hb_components::widgets::data_table::DataTable;
+use hb_labs::consistency_checker::import::{self, Report, Request, Row, Verdict};
+use hb_labs::consistency_checker::{Model, RECORDED, TIMELINE, params};
 use hb_theory::histories::parse::MAX_BYTES;
 
 /// The error shown when the worker stops without a result.

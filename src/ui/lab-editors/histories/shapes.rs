@@ -1,11 +1,11 @@
 //! Layout constants and SVG path helpers.
 
 use super::hit_areas::HitAreas;
-use crate::consistency_checker::Operation;
-use crate::consistency_checker::edit::{MIN_AXIS, axis_end};
 use hb_components::draw::drawing::{Point, polygon, polyline, rectangle};
 use hb_components::draw::frame::Bounds;
 use hb_components::draw::scale::{Scale, ratio};
+use hb_labs::consistency_checker::Operation;
+use hb_labs::consistency_checker::edit::{MIN_AXIS, axis_end};
 
 /// The left end of the time axis.
 pub const LEFT: f64 = 54.0;

@@ -7,13 +7,13 @@ use super::controls::Editor;
 use super::drawing::{Bar, ButtonState, Drawing, Press};
 use super::hit_areas;
 use super::shapes::{BUTTON_HALF_HEIGHT, client_count, min_height, min_width, time_scale};
-use crate::consistency_checker::edit::{Edit, STEP};
-use crate::consistency_checker::{Operation, params};
 use hb_components::controls::drag_handle::{DragRange, DragSlider};
 use hb_components::draw::axis::Axis;
 use hb_components::draw::drawing::Point;
 use hb_components::draw::frame::{Frame, Framed};
 use hb_components::draw::overlay::view_box;
+use hb_labs::consistency_checker::edit::{Edit, STEP};
+use hb_labs::consistency_checker::{Operation, params};
 
 /// The time between two ticks on the axis, in milliseconds.
 const TICK_INTERVAL: i64 = 20;
@@ -269,7 +269,7 @@ fn point_number(drawing: Memo<Drawing>, index: usize) -> impl IntoView {
         <text
             class="consistency-checker-number"
             x=move || format!("{:.1}", point().map_or(0.0, |point| point.x))
-            y=move || with_bar(drawing, index, |bar| bar.layout.center.1 + 4.7)
+            y=move || format!("{:.1}", point().map_or(0.0, |point| point.y + 4.7))
             text-anchor="middle"
         >
             {move || point().map(|point| point.number.to_string()).unwrap_or_default()}

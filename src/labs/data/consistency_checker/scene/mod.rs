@@ -28,9 +28,8 @@ use super::{Checker, OpSet, points};
 const TONES: [Tone; CLIENTS.len()] =
     [Tone::Blue, Tone::Purple, Tone::Gold, Tone::Navy, Tone::Olive, Tone::Ink];
 
-/// Draws the operations that have started by `at`. The target of a read is its index.
+/// Draws the operations that have started by `at`. The target of a read is its index plus 1.
 pub fn draw(history: &History<Checker>, at: Micros, canvas: Canvas) -> Scene {
-    let at = at.min(history.end());
     let now = at.signed() / MS;
     let world = history.world_at(at);
     let operations = world.operations();
@@ -88,7 +87,7 @@ pub fn draw(history: &History<Checker>, at: Micros, canvas: Canvas) -> Scene {
 
 /// Sums up the checker's findings at `at`.
 pub fn stats(history: &History<Checker>, at: Micros) -> Vec<Stat> {
-    let world = history.world_at(at.min(history.end()));
+    let world = history.world_at(at);
     let reads = world.returned.filter(world.operations(), |operation| !operation.is_write);
     let impossible = Outcome::at(history, at).impossible.len();
 

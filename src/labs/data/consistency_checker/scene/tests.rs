@@ -12,7 +12,8 @@ hb_test_support::lab_helpers!(Checker);
 const REVERSAL: &str = "input=a:wx1:0-110,b:rx1:34-50,c:rx0:62-80";
 
 fn text(link: &str, key: &str) -> String {
-    draw(&simulate(link), parse_run(link).cursor, Canvas::Wide).text_of(key).unwrap()
+    let history = simulate(link);
+    draw(&history, parse_run(link).cursor.min(history.end()), Canvas::Wide).text_of(key).unwrap()
 }
 
 /// Returns a history of 32 operations by six clients on three objects, whose last read is stale.
