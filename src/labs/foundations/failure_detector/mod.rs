@@ -10,6 +10,7 @@ pub mod detector;
 mod explanation;
 pub mod heartbeats;
 mod invariants;
+mod moment;
 mod offers;
 mod outcome;
 mod params;

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use super::state::EditorState;
+use super::signals::EditorState;
 use crate::logical_clocks::Position;
 use crate::logical_clocks::analysis::{self, ClockAccuracy, relate};
 use crate::logical_clocks::event::event_name;

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 
 use super::curve::Curve;
 use super::geometry::{LANE_HEIGHT, Plot};
-use super::state::EditorState;
+use super::signals::EditorState;
 use crate::logical_clocks::analysis::{self, relate};
 use crate::logical_clocks::event::event_name;
 use crate::logical_clocks::{LogicalClocks, Position, ProcessEvent};

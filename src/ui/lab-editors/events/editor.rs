@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 
 use super::diagram::{self, Highlight, describe};
 use super::geometry::{DragTarget, Gesture, LANE_HEIGHT, Plot, SNAP, gesture};
-use super::state::{EditorState, parse_mark_id, restore_focus};
+use super::signals::{EditorState, parse_mark_id, restore_focus};
 use crate::logical_clocks::event::short_name;
 use crate::logical_clocks::{Position, edit};
 use hb_components::dom::measure::DEFAULT_WIDTH;

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use super::geometry::SNAP;
-use super::state::EditorState;
+use super::signals::EditorState;
 use crate::logical_clocks::Position;
 use hb_sim::Micros;
 

@@ -8,7 +8,7 @@ mod editor;
 mod form;
 mod geometry;
 mod practice;
-mod state;
+mod signals;
 
 use leptos::prelude::*;
 
@@ -24,7 +24,7 @@ use hb_components::player::playback::Player;
 use hb_components::widgets::outcome::OutcomeOverride;
 use hb_components::widgets::visualizations::{Visualization, is_shown};
 use practice::Practice;
-use state::EditorState;
+use signals::EditorState;
 
 /// The ID of the editor's visualization.
 const EDITOR: &str = "events";

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use super::state::EditorState;
+use super::signals::EditorState;
 use crate::logical_clocks::event::event_name;
 use crate::logical_clocks::timestamps::format_reading;
 use crate::logical_clocks::{ClockKind, GradedAnswer, Position, grade};

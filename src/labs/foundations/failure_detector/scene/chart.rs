@@ -6,7 +6,7 @@ use std::ops::Range;
 use hb_diagram::scene::{Align, Canvas, Dot, Label, Mark, Point, Rect, Scene, Tone, Trend};
 use hb_sim::Micros;
 
-use super::moment::Moment;
+use crate::failure_detector::moment::Moment;
 use super::{MONITOR, SERVER};
 use crate::failure_detector::DetectorKind;
 use crate::failure_detector::params::{HEARTBEAT_INTERVAL, send_time};

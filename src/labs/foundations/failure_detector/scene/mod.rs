@@ -2,7 +2,6 @@
 //! between them.
 
 mod chart;
-mod moment;
 #[cfg(test)]
 mod tests;
 
@@ -13,7 +12,7 @@ use hb_diagram::scene::{
 use hb_sim::{History, Micros};
 
 use self::chart::Chart;
-use self::moment::{Moment, Truth};
+use super::moment::{Moment, Truth};
 use super::FailureDetector;
 use super::offers::{MONITOR_NODE, SERVER_NODE, node_name};
 use super::outcome::Outcome;

@@ -5,7 +5,7 @@ use hb_diagram::scene::{
 };
 use hb_sim::prose::format_thousands;
 
-use super::moment::Moment;
+use crate::gossip::moment::Moment;
 use super::{SPREADING, tone_of};
 use crate::gossip::NodeState;
 

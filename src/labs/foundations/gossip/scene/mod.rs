@@ -3,7 +3,6 @@
 
 mod field;
 mod miss;
-mod moment;
 mod ring;
 #[cfg(test)]
 mod tests;
@@ -12,7 +11,7 @@ use hb_diagram::scene::{Callout, Canvas, Point, Scene, Stat, Tone};
 use hb_sim::prose::format_thousands;
 use hb_sim::{History, Micros, capitalize};
 
-use self::moment::Moment;
+use super::moment::Moment;
 use super::outcome::Outcome;
 use super::protocol::MAX_RECORDED_NODES;
 use super::{Gossip, NodeState};

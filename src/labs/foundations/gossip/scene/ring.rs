@@ -6,7 +6,7 @@ use hb_diagram::scene::{
 };
 
 use super::miss::Miss;
-use super::moment::Moment;
+use crate::gossip::moment::Moment;
 use super::{SPREADING, SYNC, tone_of};
 use crate::gossip::protocol::{Transfer, TransferKind};
 use crate::gossip::{Epidemic, GossipMode, NodeState};

@@ -2,9 +2,9 @@
 
 use hb_sim::{Explanation, History, Micros};
 
-use crate::gossip::protocol::{Node, Transfer};
-use crate::gossip::world::{ROUND_DURATION, Traffic, pluralize};
-use crate::gossip::{Epidemic, Gossip, NodeState, Round};
+use super::protocol::{Node, Transfer};
+use super::world::{ROUND_DURATION, Traffic, pluralize};
+use super::{Epidemic, Gossip, NodeState, Round};
 
 /// How long a round's calls stay on screen before those of the next one set out.
 const LINGER: Micros = Micros::from_millis(450);

@@ -2,9 +2,9 @@
 
 use hb_sim::{Explanation, History, Micros};
 
-use crate::failure_detector::trace::{Gap, format_seconds};
-use crate::failure_detector::world::Event;
-use crate::failure_detector::{DetectorTrace, FailureDetector, Params};
+use super::trace::{Gap, format_seconds};
+use super::world::Event;
+use super::{DetectorTrace, FailureDetector, Params};
 
 /// What the server is really doing, which the monitor can't see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
