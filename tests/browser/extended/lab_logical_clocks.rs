@@ -22,6 +22,7 @@ struct Diagram {
 impl Diagram {
     async fn open(session: Session) -> Self {
         lab::open_run(&session, "logical-clocks", "scenario=three-processes;view=events").await;
+        session.find("svg.clock-diagram").await;
         let diagram = Self { session };
         diagram.scroll_to("svg.clock-diagram").await;
         diagram
@@ -313,6 +314,7 @@ fn exercise_hides_timestamps_and_grades_answers() {
     browser().run_test(|session| async move {
         let diagram = Diagram::open(session).await;
         diagram.select_visualization("practice").await;
+        diagram.session.find("[data-view=practice] svg.clock-diagram").await;
         diagram.session.click("#events-panel > summary").await;
         diagram.press("fill-in").await;
         let hidden = "[...lab.querySelectorAll('.clock-timestamp')]\

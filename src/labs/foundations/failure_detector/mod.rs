@@ -5,6 +5,7 @@
 //! long the monitor waits for the next heartbeat, and `trace` combines the two into a sequence of
 //! gaps.
 
+mod charts;
 mod declaration;
 pub mod detector;
 mod explanation;

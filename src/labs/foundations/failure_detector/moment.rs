@@ -27,9 +27,8 @@ pub(super) struct Moment<'a> {
 }
 
 impl<'a> Moment<'a> {
-    /// Returns the state of the run at `at`, or at its end if that is sooner.
-    pub fn new(history: &'a History<FailureDetector>, at: Micros) -> Self {
-        let now = at.min(history.end());
+    /// Returns the state of the run at `now`.
+    pub fn new(history: &'a History<FailureDetector>, now: Micros) -> Self {
         let world = history.last();
         let trace = world.trace();
         let started = trace.gaps.partition_point(|gap| gap.from <= now);

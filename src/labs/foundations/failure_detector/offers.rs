@@ -42,6 +42,8 @@ pub(super) fn of(run: &Run, selection: ActionTarget) -> Vec<Offer> {
 
 #[cfg(test)]
 mod tests {
+    use hb_test_support::labels;
+
     use super::*;
     use crate::failure_detector::FailureDetector;
 
@@ -49,8 +51,7 @@ mod tests {
 
     #[test]
     fn the_current_pause_is_not_offered() {
-        let offers = of(&parse_run("scenario=pause"), ActionTarget::Node(SERVER_NODE));
-        let labels = Vec::from_iter(offers.into_iter().map(|offer| offer.label));
+        let labels = labels(&parse_run("scenario=pause"), ActionTarget::Node(SERVER_NODE));
         assert_eq!(labels, ["Rerun with a 2 s pause", "Rerun with no pause"]);
     }
 }

@@ -4,7 +4,7 @@ use super::detector::Detector;
 use super::heartbeats::Heartbeats;
 use super::params::{DetectorKind, HEARTBEAT_INTERVAL, Params, send_time};
 use hb_sim::Micros;
-use hb_sim::prose::format_thousands;
+use hb_sim::prose::count_of;
 
 /// Why no heartbeat arrived before a deadline, while the server was alive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -168,7 +168,6 @@ pub fn format_seconds(time: Micros) -> String {
 pub fn format_alarms(count: u64) -> String {
     match count {
         0 => "no false alarms".to_owned(),
-        1 => "1 false alarm".to_owned(),
-        _ => format!("{} false alarms", format_thousands(count)),
+        _ => count_of(count, "false alarm"),
     }
 }

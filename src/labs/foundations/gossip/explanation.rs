@@ -1,11 +1,11 @@
 //! The words for each [`Outcome`].
 
 use hb_sim::Explanation;
-use hb_sim::prose::format_thousands;
+use hb_sim::prose::{count_of, format_thousands};
 
 use super::invariants::EVERYBODY_HEARS;
 use super::outcome::{Outcome, Phase, Success};
-use super::world::{Traffic, format_rounds, pluralize};
+use super::world::{Traffic, format_rounds};
 use super::{GossipMode, Round};
 
 impl Outcome {
@@ -35,15 +35,16 @@ impl Outcome {
 }
 
 fn explain_round(nodes: u32, round: Round, phase: Phase) -> Explanation {
+    let are = if round.susceptible == 1 { "is" } else { "are" };
     let headline = format!(
-        "After {}, the update has reached {} of {}; {} uninformed.",
+        "After {}, the update has reached {} of {}; {} {are} uninformed.",
         format_rounds(round.number),
         format_thousands((nodes - round.susceptible).into()),
         format_thousands(nodes.into()),
-        pluralize(round.susceptible, "is", "are")
+        format_thousands(round.susceptible.into())
     );
 
-    let missing = pluralize(round.susceptible, "node", "nodes");
+    let missing = count_of(round.susceptible.into(), "node");
     let callout = match phase {
         Phase::Synced => format!("This sync still leaves {missing} on v1."),
         Phase::Dormant => format!("Until the next sync, v1 remains on {missing}."),
@@ -51,7 +52,7 @@ fn explain_round(nodes: u32, round: Round, phase: Phase) -> Explanation {
         Phase::Lossy => format!(
             "This round lost {} of {}.",
             format_thousands(round.lost.into()),
-            pluralize(round.calls, "call", "calls")
+            count_of(round.calls.into(), "call")
         ),
         Phase::Redundant => "Most copies now reach a node that has v2.".to_owned(),
         Phase::Calling(GossipMode::Pull) => "Every node asks random peers for news.".to_owned(),

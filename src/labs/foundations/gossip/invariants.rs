@@ -1,8 +1,9 @@
 //! What gossip is meant to achieve.
 
+use hb_sim::prose::count_of;
 use hb_sim::{Property, Violation, violated};
 
-use super::world::{Gossip, pluralize};
+use super::world::Gossip;
 
 pub(super) const EVERYBODY_HEARS: &str = "everybody-hears";
 
@@ -15,10 +16,11 @@ pub(super) const ALL: &[Property<Gossip>] =
 
 fn all_nodes_informed(world: &Gossip) -> Result<(), Violation> {
     match world.round().susceptible {
-        uninformed @ 1.. if world.is_over() => violated(format!(
-            "gossip has stopped, and {} not received the update",
-            pluralize(uninformed, "node has", "nodes have")
-        )),
+        uninformed @ 1.. if world.is_over() => {
+            let nodes = count_of(uninformed.into(), "node");
+            let have = if uninformed == 1 { "has" } else { "have" };
+            violated(format!("gossip has stopped, and {nodes} {have} not received the update"))
+        }
         _ => Ok(()),
     }
 }

@@ -4,6 +4,7 @@
 //! Each run is computed up front. `protocol` implements the protocol, and `world` replays the
 //! rounds one at a time.
 
+mod charts;
 mod declaration;
 mod explanation;
 mod invariants;
@@ -26,5 +27,5 @@ use params::GossipMode;
 pub use params::Params;
 pub use protocol::Epidemic;
 use protocol::{NodeState, Round};
-pub use world::Gossip;
 pub use views::views;
+pub use world::Gossip;

@@ -1,9 +1,10 @@
 //! What is true at one moment of a run, and what the scene says about it.
 
+use hb_sim::prose::count_of;
 use hb_sim::{Explanation, History, Micros};
 
 use super::protocol::{Node, Transfer};
-use super::world::{ROUND_DURATION, Traffic, pluralize};
+use super::world::{ROUND_DURATION, Traffic};
 use super::{Epidemic, Gossip, NodeState, Round};
 
 /// How long a round's calls stay on screen before those of the next one set out.
@@ -24,9 +25,8 @@ pub(super) struct Moment<'a> {
 }
 
 impl<'a> Moment<'a> {
-    /// Returns the state of the run at `at`, or at its end if that is sooner.
-    pub fn new(history: &'a History<Gossip>, at: Micros) -> Self {
-        let now = at.min(history.end());
+    /// Returns the state of the run at `now`.
+    pub fn new(history: &'a History<Gossip>, now: Micros) -> Self {
         let world = history.world_at(now);
         let round_start = Micros(ROUND_DURATION.0 * u64::from(world.round().number));
         let departure = round_start.plus(LINGER);
@@ -58,17 +58,18 @@ impl<'a> Moment<'a> {
 
     /// Counts the lost calls, if there have been any.
     pub fn losses(&self) -> Option<String> {
-        (self.traffic.lost > 0).then(|| pluralize(self.traffic.lost, "call lost", "calls lost"))
+        (self.traffic.lost > 0).then(|| count_of(self.traffic.lost.into(), "call") + " lost")
     }
 
     /// Returns the scene's text equivalent.
     pub fn description(&self, explanation: &Explanation) -> String {
-        let senders = pluralize(self.round.infective, "node is", "nodes are");
+        let senders = count_of(self.round.infective.into(), "node");
+        let are = if self.round.infective == 1 { "is" } else { "are" };
         let losses =
             self.losses().map(|losses| format!(", with {losses} so far")).unwrap_or_default();
         let callout = explanation.callout.as_deref().unwrap_or_default();
         format!(
-            "{} {senders} spreading it{losses}. {}",
+            "{} {senders} {are} spreading it{losses}. {}",
             explanation.headline,
             callout.trim_start_matches(['✓', ' '])
         )

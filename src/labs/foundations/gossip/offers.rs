@@ -20,6 +20,8 @@ pub(super) fn of(run: &Run, selection: ActionTarget) -> Vec<Offer> {
 
 #[cfg(test)]
 mod tests {
+    use hb_test_support::labels;
+
     use super::*;
     use crate::gossip::Gossip;
 
@@ -27,8 +29,7 @@ mod tests {
 
     #[test]
     fn each_offer_switches_its_setting() {
-        let offers = of(&parse_run("scenario=lossy"), ActionTarget::World);
-        let labels = Vec::from_iter(offers.into_iter().map(|offer| offer.label));
+        let labels = labels(&parse_run("scenario=lossy"), ActionTarget::World);
         assert_eq!(labels, ["Lose no calls", "Sync every 10 rounds"]);
     }
 }

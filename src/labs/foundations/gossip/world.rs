@@ -8,7 +8,7 @@ use super::outcome::Outcome;
 use super::params::Params;
 use super::protocol::{Epidemic, Round};
 use super::{Metric, offers};
-use hb_sim::prose::format_thousands;
+use hb_sim::prose::{count_of, format_thousands};
 use hb_sim::{
     ActionTarget, Config, EventClass, Explanation, History, Importance, Lab, Micros, Offer,
     Property, Queue, Run, World,
@@ -117,24 +117,27 @@ impl World for Gossip {
         }
 
         let anti_entropy = if round.ran_anti_entropy { ", with anti-entropy" } else { "" };
-        let calls = pluralize(round.calls, "call", "calls");
+        let calls = count_of(round.calls.into(), "call");
         let lost = match round.lost {
             0 => String::new(),
             lost => format!(", {} lost", format_thousands(lost.into())),
         };
-        let informed = pluralize(round.newly_informed, "node gets", "nodes get");
+        let informed = count_of(round.newly_informed.into(), "node");
+        let get = if round.newly_informed == 1 { "gets" } else { "get" };
         let stopped = match round.stopped {
             0 => String::new(),
-            count => format!(", {}", pluralize(count, "stops", "stop")),
+            1 => ", 1 stops".to_owned(),
+            count => format!(", {} stop", format_thousands(count.into())),
         };
         let remaining = match round.susceptible {
             0 => "Every node has it".to_owned(),
-            count => pluralize(count, "is still uninformed", "are still uninformed"),
+            1 => "1 is still uninformed".to_owned(),
+            count => format!("{} are still uninformed", format_thousands(count.into())),
         };
 
         format!(
-            "Round {}{anti_entropy}: {calls}{lost}; {informed} the update for the first \
-             time{stopped}. {remaining}.",
+            "Round {}{anti_entropy}: {calls}{lost}; {informed} {get} the update for the \
+             first time{stopped}. {remaining}.",
             round.number
         )
     }
@@ -181,11 +184,5 @@ impl World for Gossip {
 
 /// Formats a number of rounds, such as `3 rounds`.
 pub fn format_rounds(count: u32) -> String {
-    pluralize(count, "round", "rounds")
-}
-
-/// Formats `count` followed by the singular or plural form.
-pub fn pluralize(count: u32, singular: &str, plural: &str) -> String {
-    let form = if count == 1 { singular } else { plural };
-    format!("{} {form}", format_thousands(count.into()))
+    count_of(count.into(), "round")
 }

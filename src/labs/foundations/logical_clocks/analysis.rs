@@ -2,14 +2,10 @@
 
 use std::cmp::Ordering;
 
-use super::Metric;
 use super::event::event_name;
 use super::timestamps::{ClockKind, Timestamps};
 use super::world::{LogicalClocks, ProcessEvent};
-use hb_sim::prose::concat_digits;
-use hb_theory::causality::{
-    Comparison, Computation, Event, EventId, Hop, Relation, compare, pairs,
-};
+use hb_theory::causality::{Comparison, Computation, Event, EventId, Hop, Relation, compare};
 
 /// Returns the diagram as a computation without times. Events are in time order.
 pub fn computation(world: &LogicalClocks) -> Option<Computation> {
@@ -59,7 +55,7 @@ pub fn clock_accuracies(world: &LogicalClocks) -> Vec<ClockAccuracy> {
 }
 
 /// Compares the order of one kind of timestamp with causal order, over all event pairs.
-fn compare_pairs(
+pub(super) fn compare_pairs(
     world: &LogicalClocks,
     computation: &Computation,
     clock_kind: ClockKind,
@@ -197,40 +193,4 @@ pub fn describe_event(names: &[String], index: usize, event: &ProcessEvent) -> S
     let process = &names[event.process];
     let actions = event.actions(names);
     format!("{}: {process} {} at {}", event_name(index), actions.join(" and "), event.at)
-}
-
-/// Returns the named metric for a finished run.
-pub(super) fn metric(world: &LogicalClocks, metric: Metric) -> Option<f64> {
-    let computation = computation(world)?;
-    let pair_counts = computation.pair_counts();
-
-    Some(match metric {
-        Metric::Events => world.events().len() as f64,
-        Metric::OrderedPairs => pair_counts.ordered as f64,
-        Metric::ConcurrentPairs => pair_counts.concurrent as f64,
-        Metric::LamportFalseOrders => {
-            compare_pairs(world, &computation, ClockKind::Lamport).invented as f64
-        }
-        Metric::HybridFalseOrders => {
-            compare_pairs(world, &computation, ClockKind::Hybrid).invented as f64
-        }
-        Metric::LamportInversions => {
-            let timestamps: Vec<_> =
-                world.events().iter().map(|event| event.timestamps.lamport).collect();
-            // In a concurrent pair, the first event is the earlier one in true time.
-            let inversions = pairs(&computation, &timestamps)
-                .filter(|pair| pair.concurrent && pair.timestamps == Some(Ordering::Greater));
-            inversions.count() as f64
-        }
-        Metric::LongestPath => {
-            // A Lamport timestamp counts the events on the longest path that ends at its event.
-            let lengths = world.events().iter().map(|event| event.timestamps.lamport.0);
-            lengths.max().unwrap_or(0) as f64
-        }
-        // Drills need a single number, so [2,3,1] is encoded as 231.
-        Metric::Vector => {
-            let event = world.events().get(world.selected_event()?)?;
-            concat_digits(event.timestamps.vector.0.iter().copied())? as f64
-        }
-    })
 }

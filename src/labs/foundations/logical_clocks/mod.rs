@@ -13,26 +13,25 @@ mod event;
 mod explanation;
 mod generator;
 mod invariants;
+mod metrics;
 mod offers;
 mod outcome;
 pub mod params;
 #[cfg(test)]
 mod random_tests;
 pub mod scene;
+mod tables;
 #[cfg(test)]
 mod tests;
 mod timestamps;
 mod views;
 mod world;
 
-use answers::GradedAnswer;
-pub use answers::grade;
+pub use answers::{GradedAnswer, grade};
 pub use declaration::LAB;
 use declaration::Metric;
-use edit::EditResult;
-pub use edit::Position;
-use timestamps::ClockKind;
-pub use timestamps::Timestamps;
-pub use world::LogicalClocks;
-pub use views::views;
-use world::ProcessEvent;
+pub use edit::{EditResult, Position};
+pub use event::{event_name, short_name};
+pub use timestamps::{ClockKind, Timestamps, format_reading};
+pub use views::{EDITOR_VIEW, PRACTICE_VIEW, views};
+pub use world::{LogicalClocks, ProcessEvent};

@@ -5,7 +5,7 @@ use super::event::{Event, EventKind};
 use super::generator::{RandomEvent, random_events};
 use super::outcome::Outcome;
 use super::timestamps::{ClockKind, Timestamps};
-use super::{Metric, analysis, invariants, offers, params};
+use super::{Metric, analysis, invariants, metrics, offers, params};
 use hb_sim::export::shiviz_event;
 use hb_sim::{
     Action, ActionTarget, Config, EventClass, Explanation, Format, History, Lab, MS, Micros, Offer,
@@ -400,7 +400,7 @@ impl World for LogicalClocks {
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
-        analysis::metric(history.last(), metric)
+        metrics::metric(history.last(), metric)
     }
 
     fn export(history: &History<Self>, format: Format) -> Option<String> {

@@ -5,6 +5,7 @@
 //! implements the client, and `stats` collects the results.
 
 pub mod calls;
+mod charts;
 mod declaration;
 mod explanation;
 mod invariants;

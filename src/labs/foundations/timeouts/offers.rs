@@ -47,6 +47,8 @@ pub(super) fn of(run: &Run, selection: ActionTarget) -> Vec<Offer> {
 
 #[cfg(test)]
 mod tests {
+    use hb_test_support::labels;
+
     use super::*;
     use crate::timeouts::Timeouts;
 
@@ -54,8 +56,7 @@ mod tests {
 
     #[test]
     fn a_hedge_is_offered_before_the_timeout() {
-        let offers = of(&parse_run("timeout=5ms"), ActionTarget::Node(CLIENT));
-        let labels = Vec::from_iter(offers.into_iter().map(|offer| offer.label));
+        let labels = labels(&parse_run("timeout=5ms"), ActionTarget::Node(CLIENT));
         assert_eq!(labels, ["Retry once", "Hedge after 2 ms", "Make 100 calls per page"]);
     }
 }

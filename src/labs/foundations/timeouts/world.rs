@@ -10,7 +10,7 @@ use super::outcome::Outcome;
 use super::params::Params;
 use super::stats::{Stats, TAIL_THRESHOLD};
 use super::{Metric, invariants, offers};
-use hb_sim::prose::format_thousands;
+use hb_sim::prose::{count_of, format_thousands};
 use hb_sim::{
     ActionTarget, Config, EventClass, Explanation, History, Lab, Micros, Offer, Property, Queue,
     Run, World,
@@ -112,8 +112,7 @@ impl World for Timeouts {
         };
         let extra = match event.extra {
             0 => String::new(),
-            1 => " The client sent 1 extra request.".to_owned(),
-            count => format!(" The client sent {} extra requests.", format_thousands(count)),
+            count => format!(" The client sent {}.", count_of(count, "extra request")),
         };
 
         format!(

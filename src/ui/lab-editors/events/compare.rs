@@ -1,22 +1,10 @@
-//! Comparison of two selected events, and statistics over all pairs.
+//! Comparison of two selected events.
 
 use leptos::prelude::*;
 
 use super::signals::EditorState;
-use crate::logical_clocks::Position;
-use crate::logical_clocks::analysis::{self, ClockAccuracy, relate};
-use crate::logical_clocks::event::event_name;
-use hb_components::widgets::data_table::DataTable;
-
-/// The column headers of the accuracy table.
-const ACCURACY_COLUMNS: &[&str] = &[
-    "Timestamp",
-    "Ordered: correct",
-    "… tied or reversed",
-    "Concurrent: detected",
-    "… tied",
-    "… falsely ordered",
-];
+use hb_labs::logical_clocks::analysis::{self, relate};
+use hb_labs::logical_clocks::{Position, event_name};
 
 /// What the lab says about the selected events.
 #[derive(Debug)]
@@ -119,62 +107,5 @@ fn EventMenu(state: EditorState, which: usize, label: &'static str) -> impl Into
                 {items}
             </select>
         </label>
-    }
-}
-
-/// A table of how each kind of timestamp classifies all event pairs.
-#[component]
-pub fn AccuracyTable(
-    /// The shared editor state.
-    state: EditorState,
-) -> impl IntoView {
-    let accuracies =
-        Memo::new(move |_| state.world.with(|world| analysis::clock_accuracies(world)));
-
-    let summary = move || {
-        // Every row classifies the same pairs, so any one gives the totals. There is always a row.
-        let first_counts =
-            accuracies.with(|accuracies| accuracies.first().map(|first| first.counts));
-        let counts = first_counts.unwrap_or_default();
-        let ordered = counts.agreeing + counts.contradicting + counts.tied + counts.missed;
-        let concurrent = counts.invented + counts.concurrent_tied + counts.recognized;
-        format!(
-            "{ordered} pair{} of events {} ordered by happens-before, {concurrent} {} concurrent.",
-            if ordered == 1 { "" } else { "s" },
-            if ordered == 1 { "is" } else { "are" },
-            if concurrent == 1 { "is" } else { "are" },
-        )
-    };
-
-    let rows = move || {
-        let clock_kind = state.clock_kind();
-        accuracies.with(|accuracies| {
-            accuracies
-                .iter()
-                .map(|accuracy| row(accuracy, accuracy.clock_kind == Some(clock_kind)))
-                .collect_view()
-        })
-    };
-
-    view! {
-        <p class="panel-text">{summary}</p>
-        <DataTable label="Event pairs by kind of timestamp" columns=ACCURACY_COLUMNS>
-            {rows}
-        </DataTable>
-    }
-}
-
-/// Renders the counts for one kind of timestamp. The active kind is the one in the diagram.
-fn row(accuracy: &ClockAccuracy, is_active: bool) -> impl IntoView + use<> {
-    let counts = accuracy.counts;
-    view! {
-        <tr aria-current=is_active.then_some("true")>
-            <th scope="row">{accuracy.name}</th>
-            <td>{counts.agreeing}</td>
-            <td>{counts.contradicting + counts.tied + counts.missed}</td>
-            <td>{counts.recognized}</td>
-            <td>{counts.concurrent_tied}</td>
-            <td>{counts.invented}</td>
-        </tr>
     }
 }

@@ -4,7 +4,7 @@ use hb_components::draw::drawing::Point;
 
 use super::diagram::point;
 use super::geometry::Plot;
-use crate::logical_clocks::{LogicalClocks, ProcessEvent};
+use hb_labs::logical_clocks::{LAB, LogicalClocks, ProcessEvent, edit};
 
 /// How far to pull a line at a right angle to get around an event, in pixels, best first.
 const BENDS: [f64; 5] = [0.0, 40.0, -40.0, 70.0, -70.0];
@@ -71,16 +71,16 @@ impl Curve {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    hb_test_support::lab_helpers!(LogicalClocks);
+    use hb_sim::link;
 
     #[test]
     fn a_message_bends_around_an_event_in_its_way() {
-        let history = simulate("do=10ms:message:n3-n1:60ms,40ms:event:n2");
-        let events = history.last().events();
+        let run = link::decode_strict(&LAB, "do=10ms:message:n3-n1:60ms,40ms:event:n2").unwrap();
+        let world = edit::final_world(&run);
+        let events = world.events();
         let plot = Plot::fit(events, 3, 660.0, 0.0);
 
-        let curve = Curve::between(&plot, history.last(), &events[0], &events[2]);
+        let curve = Curve::between(&plot, &world, &events[0], &events[2]);
         assert!(!curve.touches(point(&plot, &events[1])));
     }
 }

@@ -6,16 +6,17 @@ use leptos::prelude::*;
 use super::curve::Curve;
 use super::geometry::{LANE_HEIGHT, Plot};
 use super::signals::EditorState;
-use crate::logical_clocks::analysis::{self, relate};
-use crate::logical_clocks::event::event_name;
-use crate::logical_clocks::{LogicalClocks, Position, ProcessEvent};
 use hb_components::draw::drawing::Point;
 use hb_components::draw::shape::svg;
+use hb_diagram::scene::text_width;
+use hb_labs::logical_clocks::analysis::{self, relate};
+use hb_labs::logical_clocks::{LogicalClocks, Position, ProcessEvent, event_name};
+use hb_sim::prose::count_of;
 use hb_sim::{Micros, cast};
 use hb_theory::causality::{Computation, EventId, Hop, Relation};
 
-/// The approximate width of a timestamp character, in pixels.
-const CHAR_WIDTH: f64 = 6.6;
+/// The size of a timestamp's text, relative to what [`text_width`] measures.
+const TIMESTAMP_SCALE: f64 = 12.0 / 13.0;
 /// The space that a timestamp needs besides its characters, in pixels.
 const TIMESTAMP_PADDING: f64 = 8.0;
 /// The radius of an event's mark, in pixels.
@@ -33,14 +34,12 @@ const ARROWHEAD_HALF_WIDTH: f64 = 4.5;
 
 /// Returns the width of the widest timestamp.
 pub fn max_timestamp_width(world: &LogicalClocks) -> f64 {
-    let longest = world
+    let texts = world
         .events()
         .iter()
-        .map(|event| event.timestamps.display(world.clock_kind(), world.names()))
-        .map(|text| text.chars().count())
-        .max();
-    let longest = cast::<u32>(longest.unwrap_or(0));
-    f64::from(longest) * CHAR_WIDTH + TIMESTAMP_PADDING
+        .map(|event| event.timestamps.display(world.clock_kind(), world.names()));
+    let widest = texts.map(|text| text_width(&text)).fold(0.0, f64::max);
+    widest * TIMESTAMP_SCALE + TIMESTAMP_PADDING
 }
 
 /// The arrow from a message's send event to one of its receive events.
@@ -345,7 +344,7 @@ fn mark(
     let cy = format!("{y:.1}");
 
     // Near an edge of the diagram, the timestamp shifts inward so that it isn't cut off.
-    let half_width = f64::from(cast::<u32>(timestamp.chars().count())) * CHAR_WIDTH / 2.0;
+    let half_width = text_width(&timestamp) * TIMESTAMP_SCALE / 2.0;
     let timestamp_x = x.clamp(half_width.min(x), (plot.width() - half_width).max(x));
     let timestamp_y = if is_above { y - RADIUS - 7.0 } else { y + RADIUS + 15.0 };
 
@@ -397,14 +396,13 @@ fn mark(
 
 /// Returns the diagram's accessible description.
 pub fn describe(world: &LogicalClocks) -> String {
-    let count = world.events().len();
     format!(
-        "Space-time diagram of {} processes with {count} event{} and {} messages, showing {} \
+        "Space-time diagram of {} processes with {} and {}, showing {} \
          timestamps. Each event is a button: Enter selects it, arrow keys move it, and Delete \
          removes it.",
         world.names().len(),
-        if count == 1 { "" } else { "s" },
-        arrows(world).len(),
+        count_of(cast(world.events().len()), "event"),
+        count_of(cast(arrows(world).len()), "message"),
         world.clock_kind().label()
     )
 }
@@ -412,8 +410,8 @@ pub fn describe(world: &LogicalClocks) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::logical_clocks::LAB;
-    use crate::logical_clocks::edit::final_world;
+    use hb_labs::logical_clocks::LAB;
+    use hb_labs::logical_clocks::edit::final_world;
     use hb_sim::{Run, link};
 
     fn world(run: &str) -> LogicalClocks {

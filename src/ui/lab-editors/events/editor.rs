@@ -2,18 +2,17 @@
 
 use leptos::ev;
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
+use leptos::wasm_bindgen::JsCast;
 
 use super::diagram::{self, Highlight, describe};
 use super::geometry::{DragTarget, Gesture, LANE_HEIGHT, Plot, SNAP, gesture};
 use super::signals::{EditorState, parse_mark_id, restore_focus};
-use crate::logical_clocks::event::short_name;
-use crate::logical_clocks::{Position, edit};
 use hb_components::dom::measure::DEFAULT_WIDTH;
 use hb_components::draw::axis::{Axis, format_time};
 use hb_components::draw::drawing::Point;
 use hb_components::draw::frame::observe_drawing_width;
 use hb_components::draw::shape::svg;
+use hb_labs::logical_clocks::{Position, edit, short_name};
 use hb_sim::{Micros, Run};
 
 /// The distance an arrow key moves an event while Shift is held.

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 
 use super::geometry::SNAP;
 use super::signals::EditorState;
-use crate::logical_clocks::Position;
+use hb_labs::logical_clocks::Position;
 use hb_sim::Micros;
 
 /// The initial value of the form's time and latency fields, in milliseconds.
@@ -73,10 +73,21 @@ pub fn AddForm(
             <button type="button" data-command="clear" on:click=move |_| state.clear()>
                 "Clear diagram"
             </button>
-            <p class="clock-error" role="alert">
-                {move || state.edit_error.get()}
-            </p>
+            <EditError state />
         </form>
+    }
+}
+
+/// Says why the last edit was rejected, if it was.
+#[component]
+pub fn EditError(
+    /// The shared editor state.
+    state: EditorState,
+) -> impl IntoView {
+    view! {
+        <p class="clock-error" role="alert">
+            {move || state.edit_error.get()}
+        </p>
     }
 }
 

@@ -1,9 +1,9 @@
 //! Diagram geometry and pointer gesture recognition.
 
-use crate::logical_clocks::{Position, ProcessEvent};
 use hb_components::draw::axis::WIDE_SPACING;
 use hb_components::draw::drawing::Point;
 use hb_components::draw::scale::{Numeric, Scale, TimeScale};
+use hb_labs::logical_clocks::{Position, ProcessEvent};
 use hb_sim::Micros;
 
 /// The height of a process lane, in pixels.
@@ -186,8 +186,8 @@ pub fn gesture(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::logical_clocks::LAB;
-    use crate::logical_clocks::edit::final_world;
+    use hb_labs::logical_clocks::LAB;
+    use hb_labs::logical_clocks::edit::final_world;
     use hb_sim::link;
 
     fn plot(run: &str, width: f64) -> Plot {

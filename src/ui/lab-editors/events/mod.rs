@@ -1,5 +1,5 @@
-//! UI for the `logical-clocks` lab: its scene, the diagram editor, pair comparison, timestamp
-//! accuracy, and practice mode.
+//! The logical clocks lab's editor: a diagram of events and messages, and practice with their
+//! timestamps.
 
 mod compare;
 mod curve;
@@ -10,89 +10,56 @@ mod geometry;
 mod practice;
 mod signals;
 
+use hb_components::layout::figure::FullLabOnly;
+use hb_components::player::playback::Player;
+use hb_labs::logical_clocks::{EDITOR_VIEW, PRACTICE_VIEW};
 use leptos::prelude::*;
 
-use crate::logical_clocks::{LogicalClocks, params, scene};
-use compare::{AccuracyTable, PairComparison, describe_selection};
-use editor::Editor;
-use form::{AddForm, SelectionControls};
-use hb_components::diagrams::scene::{Binding, SceneView};
-use hb_components::layout::figure::FullLabOnly;
-use hb_components::layout::shell::Shell;
-use hb_components::player::figure_config::Figure;
-use hb_components::player::playback::Player;
-use hb_components::widgets::outcome::OutcomeOverride;
-use hb_components::widgets::visualizations::{Visualization, is_shown};
-use practice::Practice;
-use signals::EditorState;
+use self::compare::{PairComparison, describe_selection};
+use self::editor::Editor;
+use self::form::{AddForm, EditError, SelectionControls};
+use self::practice::Practice;
+use self::signals::EditorState;
+use crate::{Host, Pane};
 
-/// The ID of the editor's visualization.
-const EDITOR: &str = "events";
+/// Returns the editor's pane and the practice pane, which share a selection and answers.
+pub fn open(host: Host) -> Vec<Pane> {
+    let state = EditorState::new(Player::new(host.playback), EDITOR_VIEW);
+    let practice = EditorState { pane: PRACTICE_VIEW, ..state };
+    let summary = move || Some(describe_selection(state)?.relation);
 
-/// Renders the lab, starting with `run`.
-#[must_use]
-pub fn view(run: &str, caption: AnyView) -> AnyView {
-    let state = EditorState::new(Player::<LogicalClocks>::open(run));
-
-    // While the editor is shown, the outcome describes the events that are selected in it.
-    let shows_editor = is_shown(state.playback(), EDITOR);
-    provide_context(OutcomeOverride(Memo::new(move |_| {
-        let text = describe_selection(state).filter(|_| shows_editor.get())?;
-        Some(text.relation)
-    })));
-
-    let visualizations = vec![
-        Visualization::new("scene", "Timelines", move || scene_view(state.player))
-            .with_hint("Select an event to compare it, or a server to add an event or a message.")
-            .unmount_when_hidden(),
-        Visualization::new(EDITOR, "Editor", move || view! { <DiagramPanel state /> }.into_any()),
-        Visualization::new("timestamps", "Timestamps", move || {
-            view! {
-                <section class="panel">
-                    <p class="panel-title">"How each kind of timestamp classifies event pairs"</p>
-                    <AccuracyTable state />
-                </section>
-            }
-            .into_any()
-        }),
-        Visualization::new("practice", "Practice", move || {
-            view! { <section class="panel"><Practice state /></section> }.into_any()
-        })
-        .with_companion(EDITOR),
-    ];
-
-    view! { <Shell playback=state.playback() caption visualizations /> }.into_any()
+    vec![
+        Pane::new(EDITOR_VIEW, move || view! { <DiagramPanel state /> }.into_any())
+            .with_summary(summary),
+        Pane::new(PRACTICE_VIEW, move || view! { <PracticePanel state=practice /> }.into_any())
+            .with_summary(summary),
+    ]
 }
 
-/// Renders the scene. Selecting an event compares it, and selecting a server opens its menu.
-fn scene_view(player: Player<LogicalClocks>) -> AnyView {
-    let Player { playback, history } = player;
-    let draw = Callback::new(move |canvas| scene::draw(&history.get(), playback.at(), canvas));
-    let stats = Memo::new(move |_| scene::stats(&history.get(), playback.at()));
-
-    // A figure or a lesson's step is about one event, unless it has the control that changes it.
-    let can_select = use_context::<Figure>()
-        .is_none_or(|figure| figure.controls.iter().any(|control| control == params::EVENT.id));
-    let is_workbench = use_context::<Figure>().is_none();
-
-    let binding = can_select.then(|| Binding {
-        verb: "Select",
-        accepts: Callback::new(move |target| {
-            is_workbench || scene::event_of_target(target).is_some()
-        }),
-        select: Callback::new(move |target| match scene::event_of_target(target) {
-            Some(event) => playback.set(params::EVENT, event),
-            None => playback.toggle_selection(target),
-        }),
-    });
-    view! { <SceneView playback draw stats binding /> }.into_any()
+/// The answers, with the diagram that they are worked out from.
+#[component]
+fn PracticePanel(state: EditorState) -> impl IntoView {
+    view! {
+        <section
+            class="panel clock-practice"
+            data-filling=move || state.practice_mode.get().to_string()
+        >
+            <div>
+                <Editor state />
+                <EditError state />
+            </div>
+            <div>
+                <Practice state />
+            </div>
+        </section>
+    }
 }
 
 /// The diagram editor and details of the selected events.
 #[component]
 fn DiagramPanel(state: EditorState) -> impl IntoView {
     view! {
-        <figure class="panel" data-filling=move || state.practice_mode.get().to_string()>
+        <figure class="panel">
             <Editor state />
             <figcaption class="needs-wasm">
                 "Select a spot on a line to add an event. Drag from one line to another to "

@@ -3,10 +3,10 @@
 use leptos::prelude::*;
 
 use super::signals::EditorState;
-use crate::logical_clocks::event::event_name;
-use crate::logical_clocks::timestamps::format_reading;
-use crate::logical_clocks::{ClockKind, GradedAnswer, Position, grade};
 use hb_components::widgets::data_table::DataTable;
+use hb_labs::logical_clocks::{
+    ClockKind, GradedAnswer, Position, event_name, format_reading, grade,
+};
 use hb_theory::causality::Grade;
 
 /// A button that hides the timestamps and shows an input for each event.

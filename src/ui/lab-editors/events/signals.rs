@@ -1,22 +1,23 @@
-//! State shared by the lab's components: the run, the selection, and practice answers.
+//! State shared by the editor's components: the run, the selection, and practice answers.
 
 use std::collections::BTreeMap;
 
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
+use leptos::wasm_bindgen::JsCast;
 
-use crate::logical_clocks::event::event_name;
-use crate::logical_clocks::{
-    ClockKind, EditResult, LogicalClocks, Position, analysis, edit, params,
-};
 use hb_components::player::playback::{Playback, Player};
 use hb_components::player::snapshot::current_snapshot;
 use hb_components::reactive::shared::Shared;
+use hb_labs::logical_clocks::{
+    ClockKind, EditResult, LogicalClocks, Position, analysis, edit, event_name, params,
+};
 use hb_sim::{Micros, Run};
 
 /// The signals that the editor's components share, with the operations that change them.
 #[derive(Clone, Copy, Debug)]
 pub struct EditorState {
+    /// The ID of the pane that is drawing the diagram, which keeps its elements' IDs unique.
+    pub pane: &'static str,
     /// The player for the run.
     pub player: Player<LogicalClocks>,
     /// The final state of the run, which contains everything in the diagram.
@@ -35,9 +36,10 @@ pub struct EditorState {
 
 impl EditorState {
     /// Creates the state for `player`.
-    pub fn new(player: Player<LogicalClocks>) -> Self {
+    pub fn new(player: Player<LogicalClocks>, pane: &'static str) -> Self {
         let snapshot = current_snapshot(player);
         Self {
+            pane,
             player,
             subject: Memo::new(move |_| snapshot.with(|snapshot| snapshot.world.selected_event())),
             world: Memo::new(move |_| Shared::new(player.history.get().last().clone())),
@@ -249,7 +251,7 @@ impl EditorState {
 
     /// Returns the DOM ID of an event's mark.
     pub fn mark_id(&self, position: Position) -> String {
-        self.playback().id(&format!("event-{}-{}", position.process, position.at.0))
+        self.playback().id(&format!("{}-event-{}-{}", self.pane, position.process, position.at.0))
     }
 
     /// Focuses an event once it has rendered.

@@ -6,9 +6,9 @@ use std::ops::Range;
 use hb_diagram::scene::{Align, Canvas, Dot, Label, Mark, Point, Rect, Scene, Tone, Trend};
 use hb_sim::Micros;
 
-use crate::failure_detector::moment::Moment;
 use super::{MONITOR, SERVER};
 use crate::failure_detector::DetectorKind;
+use crate::failure_detector::moment::Moment;
 use crate::failure_detector::params::{HEARTBEAT_INTERVAL, send_time};
 use crate::failure_detector::trace::{Gap, format_seconds};
 

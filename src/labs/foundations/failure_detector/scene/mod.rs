@@ -12,16 +12,16 @@ use hb_diagram::scene::{
 use hb_sim::{History, Micros};
 
 use self::chart::Chart;
-use super::moment::{Moment, Truth};
 use super::FailureDetector;
+use super::moment::{Moment, Truth};
 use super::offers::{MONITOR_NODE, SERVER_NODE, node_name};
 use super::outcome::Outcome;
 use super::trace::format_seconds;
 
 /// The color of the server and its heartbeats.
-const SERVER: Tone = Tone::Purple;
+pub(super) const SERVER: Tone = Tone::Purple;
 /// The color of the monitor and the silence that it measures.
-const MONITOR: Tone = Tone::Blue;
+pub(super) const MONITOR: Tone = Tone::Blue;
 /// The centers of the server and the monitor on a phone.
 const NARROW_CENTERS: [Point; 2] = [Point::new(68.0, 36.0), Point::new(264.0, 36.0)];
 /// The centers of the server and the monitor on the wide canvas.

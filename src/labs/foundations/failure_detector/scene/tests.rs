@@ -8,7 +8,8 @@ use crate::failure_detector::LAB;
 hb_test_support::lab_helpers!(FailureDetector);
 
 fn text(link: &str, key: &str) -> Option<String> {
-    draw(&simulate(link), parse_run(link).cursor, Canvas::Narrow).text_of(key)
+    let history = simulate(link);
+    draw(&history, parse_run(link).cursor.min(history.end()), Canvas::Narrow).text_of(key)
 }
 
 #[test]
@@ -69,12 +70,14 @@ fn a_timeout_under_the_interval_is_not_blamed_on_the_network_or_a_brief_pause() 
         "A 0.75 s timeout is shorter than the 1 s interval."
     );
     assert_eq!(text(link, "paused/label"), None);
-    assert!(draw(&simulate(link), Micros::END, Canvas::Wide).text_of("detection/label").is_some());
+    let history = simulate(link);
+    assert!(draw(&history, history.end(), Canvas::Wide).text_of("detection/label").is_some());
 }
 
 #[test]
 fn a_late_detection_is_not_called_a_success() {
-    let scene = draw(&simulate("timeout=8s"), Micros::END, Canvas::Wide);
+    let history = simulate("timeout=8s");
+    let scene = draw(&history, history.end(), Canvas::Wide);
     assert!(scene.callout().unwrap().ends_with("over the 5 s limit."));
 }
 

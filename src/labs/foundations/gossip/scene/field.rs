@@ -5,9 +5,9 @@ use hb_diagram::scene::{
 };
 use hb_sim::prose::format_thousands;
 
-use crate::gossip::moment::Moment;
 use super::{SPREADING, tone_of};
 use crate::gossip::NodeState;
+use crate::gossip::moment::Moment;
 
 /// The most informed nodes whose calls are drawn.
 const MAX_FOLLOWED: u32 = 16;

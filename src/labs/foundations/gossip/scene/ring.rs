@@ -6,8 +6,8 @@ use hb_diagram::scene::{
 };
 
 use super::miss::Miss;
-use crate::gossip::moment::Moment;
 use super::{SPREADING, SYNC, tone_of};
+use crate::gossip::moment::Moment;
 use crate::gossip::protocol::{Transfer, TransferKind};
 use crate::gossip::{Epidemic, GossipMode, NodeState};
 

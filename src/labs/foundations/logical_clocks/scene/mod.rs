@@ -33,13 +33,12 @@ const INCREMENT_RISE: f64 = 11.0;
 const EVENT_NODE_OFFSET: usize = TONES.len();
 
 /// Returns the value of [`params::EVENT`] that a target stands for, if it's an event.
-pub fn event_of_target(target: ActionTarget) -> Option<usize> {
+pub(super) fn event_of_target(target: ActionTarget) -> Option<usize> {
     usize::from(target.node()).checked_sub(EVENT_NODE_OFFSET).filter(|number| *number > 0)
 }
 
 /// Draws the events up to `at`.
 pub fn draw(history: &History<LogicalClocks>, at: Micros, canvas: Canvas) -> Scene {
-    let at = at.min(history.end());
     let world = history.world_at(at);
     // With nothing selected, the scene starts at the first event.
     let anchor = world.selected_event().unwrap_or(0);

@@ -8,7 +8,8 @@ use crate::logical_clocks::LAB;
 hb_test_support::lab_helpers!(LogicalClocks);
 
 fn scene(link: &str, canvas: Canvas) -> Scene {
-    draw(&simulate(link), parse_run(link).cursor, canvas)
+    let history = simulate(link);
+    draw(&history, parse_run(link).cursor.min(history.end()), canvas)
 }
 
 fn text(link: &str, key: &str) -> Option<String> {

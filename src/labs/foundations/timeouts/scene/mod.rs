@@ -19,7 +19,6 @@ use super::stats::format_percent;
 
 /// Draws the slow call in slow motion, and the latencies of all calls as of `at`.
 pub fn draw(history: &History<Timeouts>, at: Micros, canvas: Canvas) -> Scene {
-    let at = at.min(history.end());
     let world = history.world_at(at);
     let params = world.params();
     let outcome = Outcome::at(history, at);
@@ -48,7 +47,7 @@ pub fn draw(history: &History<Timeouts>, at: Micros, canvas: Canvas) -> Scene {
 
 /// Returns what the client's settings have cost as of `at`.
 pub fn stats(history: &History<Timeouts>, at: Micros) -> Vec<Stat> {
-    let world = history.world_at(at.min(history.end()));
+    let world = history.world_at(at);
     let params = world.params();
     let stats = world.stats();
     let share =

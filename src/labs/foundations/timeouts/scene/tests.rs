@@ -9,7 +9,8 @@ hb_test_support::lab_helpers!(Timeouts);
 
 /// Draws the end of a short run.
 fn final_scene(link: &str) -> Scene {
-    draw(&simulate(&format!("{link};length=10s")), Micros::END, Canvas::Wide)
+    let history = simulate(&format!("{link};length=10s"));
+    draw(&history, history.end(), Canvas::Wide)
 }
 
 #[test]
@@ -79,7 +80,7 @@ fn the_callout_is_about_the_pictured_call_and_then_a_hang_that_would_exhaust_the
 #[test]
 fn a_phone_names_a_long_average_and_omits_a_label_that_arrows_would_cross() {
     let history = simulate("timeout=50ms;hedge=2ms;slowdown=5;length=10s");
-    let scene = draw(&history, Micros::END, Canvas::Narrow);
+    let scene = draw(&history, history.end(), Canvas::Narrow);
     assert!(scene.text_of("average/name").is_some());
     assert_eq!(scene.text_of("first/request"), None);
 }

@@ -1,0 +1,4 @@
+//! The charts that compare the run with others.
+
+pub mod comparison;
+pub mod tradeoff;

@@ -1,0 +1,23 @@
+//! The lab's views: the scene, and a comparison of push, pull, and push-pull.
+
+use hb_lab_views::{RelatedLab, View, Views};
+
+use super::{charts, scene};
+
+const SWIM: RelatedLab = RelatedLab {
+    lead: "To crash nodes and watch gossip spread the suspicion, open",
+    id: "swim",
+    title: "SWIM membership",
+};
+
+/// Returns the lab's views.
+pub fn views() -> Views {
+    let all = [
+        View::scene("Nodes", scene::draw, scene::stats)
+            .with_hint("Play the run to follow the update, one round per second."),
+        View::picture("push-vs-pull", "Push vs. pull", charts::draw)
+            .with_stats(charts::stats)
+            .with_summary(|frame| Some(charts::describe(frame))),
+    ];
+    Views { related: Some(SWIM), ..Views::new(all) }
+}
