@@ -27,10 +27,11 @@ fn credits_hold_throughput_as_load_rises() {
 fn a_longer_shutdown_delay_removes_the_last_losses() {
     browser().run_test(|session| async move {
         lab::open_run(&session, "discovery", "refresh=1s;delay=1s;at=end;view=requests").await;
-        let crosses = "document.querySelector('g.discovery .discovery-lost').getAttribute('d')";
-        session.wait_until("losses are drawn", &format!("!!{crosses}")).await;
-        nudge(&session, ".discovery").await;
-        session.wait_until("no losses are drawn", &format!("!{crosses}")).await;
+        let chart = "[data-view=requests] [data-canvas=wide] svg";
+        let is_lossless = format!("document.querySelector('{chart}').ariaLabel.endsWith(' 0.')");
+        session.wait_until("losses are drawn", &format!("!{is_lossless}")).await;
+        nudge(&session, chart).await;
+        session.wait_until("no losses are drawn", &is_lossless).await;
         session.wait_for_text("#lab-discovery", "No requests were lost").await;
     });
 }
@@ -44,7 +45,7 @@ fn moving_the_crash_moves_the_rebalance() {
         session.execute(&format!("{slider}.focus()")).await;
         session.press_key(Key::Right).await;
         lab::select_visualization(&session, "queue-vs-log", "partitions").await;
-        let moved = "document.querySelector('[data-view=partitions] svg')?.ariaLabel.includes('Worker B from 51 s')";
+        let moved = "document.querySelector('[data-view=partitions] [data-canvas=wide] svg')?.ariaLabel.includes('Worker B from 51 s')";
         session.wait_until("Worker B takes over later", moved).await;
     });
 }

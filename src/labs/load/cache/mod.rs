@@ -1,5 +1,6 @@
 //! Caching: stampedes, stale reads, and eviction policies.
 
+mod charts;
 mod declaration;
 mod explanation;
 mod invariants;
@@ -18,5 +19,6 @@ mod views;
 mod world;
 
 pub use declaration::{LAB, Metric};
+pub use params::{Baseline, Policy};
 pub use views::views;
 pub use world::Caching;

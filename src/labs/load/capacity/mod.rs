@@ -15,6 +15,7 @@ mod params;
 #[cfg(test)]
 mod random_tests;
 pub mod scene;
+mod tables;
 #[cfg(test)]
 mod tests;
 mod views;
@@ -22,5 +23,5 @@ mod world;
 
 pub use declaration::LAB;
 use declaration::Metric;
-pub use world::Capacity;
 pub use views::views;
+pub use world::Capacity;

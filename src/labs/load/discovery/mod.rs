@@ -1,6 +1,7 @@
 //! Stale endpoint lists: clients keep calling an instance after it shuts down, until
 //! the registry drops it and each of them refreshes.
 
+mod charts;
 mod declaration;
 mod explanation;
 mod invariants;

@@ -128,6 +128,8 @@ pub(super) struct Call {
     pub client: usize,
     pub instance: usize,
     pub span: Span,
+    /// When the request fails with no retry left, if it does.
+    pub lost_at: Option<Micros>,
 }
 
 /// Returns the traced calls that start from `start` until `end`.
@@ -142,6 +144,7 @@ fn calls(recording: &Recording, start: Micros, end: Micros) -> impl Iterator<Ite
             client: root.node?.instance,
             instance: span.node?.instance,
             span: *span,
+            lost_at: root.failure.and(root.end),
         })
     });
     calls.take_while(move |call| call.span.start < end)

@@ -1,6 +1,7 @@
 //! The same messages through a queue, a log, and a plain topic: what each one delays,
 //! reorders, duplicates, or loses.
 
+mod charts;
 mod declaration;
 pub mod deliveries;
 mod explanation;

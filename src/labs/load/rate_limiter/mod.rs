@@ -1,5 +1,6 @@
 //! Rate limiting: five algorithms limit the same client, on one gateway or several.
 
+mod charts;
 mod declaration;
 mod explanation;
 mod invariants;

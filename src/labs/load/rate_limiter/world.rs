@@ -21,7 +21,7 @@ pub(super) const WINDOW: Micros = Micros::from_secs(1);
 const BURST_LENGTH: Micros = Micros::from_millis(400);
 /// How long the client sends steady or random traffic.
 const SUSTAINED_LENGTH: Micros = Micros::from_secs(3);
-/// The period that each set of statistics covers, and so each bar of the chart.
+/// The period that each set of statistics covers.
 const STATS_INTERVAL: Micros = Micros::from_millis(50);
 
 /// The settings of a run, which all five algorithms share.

@@ -1,12 +1,39 @@
 //! What the reader learns after a diagnosis: the evidence, the fix, and the par time.
 
-use hb_sim::prose::{join_names, machine_letter};
+use hb_sim::prose::{capitalize, join_names, machine_letter};
 
 use super::incident::{NEW_VERSION, RATE, ZONES};
 use super::params::{Cause, Evidence};
 use super::telemetry::{AFFECTED_SHARE, CallRecord, SLOW_CALL};
+use super::world::{World, telemetry};
 use super::{Incident, Telemetry};
 use hb_service_lab::format::{duration, number, percent};
+
+/// Returns the debrief's headings, each with its text.
+pub fn entries(world: &World) -> [(&'static str, String); 4] {
+    let investigation = &world.params;
+    let cause = investigation.incident.cause;
+
+    let evidence = if investigation.is_fixed() {
+        "Splitting the hot key has removed the symptoms.".to_owned()
+    } else {
+        evidence(investigation.incident, &telemetry(world))
+            .unwrap_or_else(|| "This run’s telemetry doesn’t show the cause.".to_owned())
+    };
+    let route = cause.confirmed_by().map_or("alert’s trace", |evidence| evidence.key().id());
+    let time = format!(
+        "You took {} min. Par is {} min, using the {route}.",
+        investigation.minutes(),
+        cause.par()
+    );
+
+    [
+        ("Cause", format!("{}.", capitalize(&investigation.root_cause()))),
+        ("Evidence", evidence),
+        ("Fix", cause.fix().to_owned()),
+        ("Time", time),
+    ]
+}
 
 impl Cause {
     /// Returns the evidence that confirms this cause, or `None` if the alert's trace is enough.
@@ -86,7 +113,7 @@ impl Cause {
 
 /// Explains which measurements in this run point to the root cause. Returns `None` if the cause
 /// is unknown, or the telemetry lacks those measurements.
-pub fn evidence(incident: Incident, telemetry: &Telemetry<'_>) -> Option<String> {
+pub(super) fn evidence(incident: Incident, telemetry: &Telemetry<'_>) -> Option<String> {
     let calls = telemetry.calls(telemetry.exemplar()?, incident.service);
     let CallRecord { instance, latency, queued, work, .. } = *calls.first()?;
     let [latency, queued, work] = [latency, queued, work].map(duration);

@@ -7,6 +7,7 @@ use super::Investigation;
 use super::invariants::CORRECT;
 use super::outcome::{Finding, Outcome, Stage};
 use super::telemetry::SLOW_CHECKOUT;
+use super::world::{World, selected_checkout, telemetry};
 
 impl Outcome {
     pub fn explain(&self, investigation: &Investigation) -> Explanation {
@@ -60,4 +61,15 @@ impl Finding {
             Self::Shared => "Eight servers share the load that swamped one.".to_owned(),
         }
     }
+}
+
+/// Compares the two measurements of the selected checkout's slowest call.
+pub(super) fn slowest_call(world: &World) -> Option<String> {
+    let (service, call) = telemetry(world).slowest_call(selected_checkout(world)?)?;
+    Some(format!(
+        "Not counting nested calls, the slowest call, to {}, took {}. Its span lasted {}.",
+        service.id(),
+        duration(call.latency),
+        duration(call.span)
+    ))
 }

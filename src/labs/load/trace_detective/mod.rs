@@ -4,7 +4,7 @@
 //! `Telemetry` until they submit a diagnosis.
 
 mod checkout;
-mod debrief;
+pub mod debrief;
 mod declaration;
 mod explanation;
 pub mod incident;
@@ -12,6 +12,7 @@ mod invariants;
 mod offers;
 mod outcome;
 pub mod params;
+mod progress;
 #[cfg(test)]
 mod random_tests;
 pub mod scene;
@@ -24,6 +25,7 @@ mod world;
 pub use declaration::LAB;
 use declaration::Metric;
 pub use incident::Incident;
+pub use progress::next_incident;
 pub use telemetry::Telemetry;
-pub use world::Investigation;
 pub use views::views;
+pub use world::{Investigation, World, selected_checkout, telemetry};

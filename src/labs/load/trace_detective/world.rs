@@ -1,6 +1,6 @@
 //! Grades the reader's diagnosis.
 
-use hb_service_sim::BalancerPolicy;
+use hb_service_sim::{BalancerPolicy, Trace};
 use hb_sim::{
     ActionTarget, Choices, Config, Explanation, History, Lab, Micros, Offer, Property, Run,
 };
@@ -30,7 +30,7 @@ pub(super) enum Verdict {
 }
 
 /// The simulation state of the `trace-detective` lab.
-pub(super) type World = ServiceWorld<Investigation>;
+pub type World = ServiceWorld<Investigation>;
 
 impl Investigation {
     /// Returns whether this is the chapter's incident, whose cause is no secret.
@@ -55,6 +55,11 @@ impl Investigation {
         opened.map(Evidence::minutes).sum()
     }
 
+    /// Returns whether the reader has submitted a complete diagnosis.
+    pub fn is_over(&self) -> bool {
+        self.verdict().is_some()
+    }
+
     /// Grades the diagnosis, or returns `None` until a complete one is submitted.
     pub(super) fn verdict(&self) -> Option<Verdict> {
         let service = self.config.get(params::SERVICE);
@@ -75,8 +80,13 @@ impl Investigation {
 }
 
 /// Returns what the reader can observe of the incident.
-pub(super) fn telemetry(world: &World) -> Telemetry<'_> {
+pub fn telemetry(world: &World) -> Telemetry<'_> {
     Telemetry::new(world.recording(), world.params.config.get(params::SPAN_START))
+}
+
+/// Returns the checkout at the percentile that the reader has selected.
+pub fn selected_checkout(world: &World) -> Option<&Trace> {
+    telemetry(world).checkout(world.params.config.get(params::PERCENTILE))
 }
 
 impl ServiceLab for Investigation {
@@ -129,12 +139,12 @@ impl ServiceLab for Investigation {
             Metric::Failed => 100.0 * telemetry.failed_share(),
             Metric::StockUtilization => 100.0 * telemetry.dashboard(Suspect::Stock)?.utilization,
             Metric::StockSpan => {
-                let trace = telemetry.checkout(config.get(params::PERCENTILE))?;
+                let trace = selected_checkout(world)?;
                 let calls = telemetry.calls(trace, Suspect::Stock);
                 to_millis(calls.first()?.span)
             }
             Metric::Latency => {
-                let trace = telemetry.checkout(config.get(params::PERCENTILE))?;
+                let trace = selected_checkout(world)?;
                 to_millis(latency(trace.spans.first()?))
             }
             Metric::Seed => world.params.seed as f64,

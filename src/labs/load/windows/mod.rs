@@ -13,11 +13,11 @@ mod narration;
 mod offers;
 mod operator;
 mod outcome;
-mod params;
+pub mod params;
 #[cfg(test)]
 mod random_tests;
 pub mod scene;
-mod scores;
+pub mod scores;
 #[cfg(test)]
 mod tests;
 mod views;
@@ -25,8 +25,7 @@ mod world;
 
 pub use declaration::LAB;
 use declaration::Metric;
-pub use operator::Timing;
-use operator::{Disposition, Pane};
+pub use operator::{Disposition, FINAL_WATERMARK, Pane, Timing};
 use scores::{Score, Span};
-pub use world::Windows;
 pub use views::views;
+pub use world::Windows;

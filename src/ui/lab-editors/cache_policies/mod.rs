@@ -7,6 +7,7 @@ use std::sync::Arc;
 use futures::future::{AbortHandle, abortable};
 use hb_components::dom::browser::{now_ms, read_file_text};
 use hb_components::hydrate::hydration::yield_to_browser;
+use hb_labs::cache::{Baseline, Policy};
 use hb_service_sim::eviction::{Access, KeyCache, Lookahead};
 use hb_service_sim::key_trace::{self, Layout};
 use hb_service_sim::limits;
@@ -15,7 +16,7 @@ use hb_sim::prose::format_thousands;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-use crate::cache::params::{Baseline, Policy};
+use crate::{Host, Pane};
 
 /// The size of the largest trace file that can be opened, in megabytes.
 const MAX_FILE_MB: f64 = 32.0;
@@ -30,6 +31,13 @@ const SAMPLE_REQUESTS: usize = 100_000;
 /// The number of keys that the built-in trace draws from.
 const SAMPLE_KEYS: u32 = 10_000;
 
+/// Opens the comparison, which doesn't depend on the run.
+pub fn open(_: Host) -> Vec<Pane> {
+    let comparison = Comparison::new();
+    let pane = Pane::new("policies", move || comparison.view());
+    vec![pane.with_summary(move || Some(comparison.summary()))]
+}
+
 /// How one policy did on the whole trace.
 #[derive(Clone, Copy, Debug)]
 struct Score {
@@ -38,9 +46,9 @@ struct Score {
     hit_ratio: f64,
 }
 
-/// The comparison's inputs and results, which outlive its view.
+/// The comparison's inputs and results.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Comparison {
+struct Comparison {
     /// The contents of the reader's file, or why it can't be read.
     file: RwSignal<Option<Result<Arc<str>, String>>>,
     /// Where its keys are.
@@ -56,7 +64,7 @@ pub(super) struct Comparison {
 }
 
 impl Comparison {
-    pub(super) fn new() -> Self {
+    fn new() -> Self {
         Self {
             file: RwSignal::new(None),
             layout: RwSignal::default(),
@@ -68,7 +76,7 @@ impl Comparison {
     }
 
     /// Renders the inputs and the table, and replays the trace whenever an input changes.
-    pub(super) fn view(self) -> AnyView {
+    fn view(self) -> AnyView {
         Effect::new(move |_| self.start());
         on_cleanup(move || self.stop());
 
@@ -169,7 +177,7 @@ impl Comparison {
     }
 
     /// Names the best online policy once all have finished, and poses the question until then.
-    pub(super) fn summary(self) -> String {
+    fn summary(self) -> String {
         let results = self.results.get();
         let online = Policy::ALL.into_iter().zip(&results);
         let leader = online.min_by_key(|(_, score)| score.misses);

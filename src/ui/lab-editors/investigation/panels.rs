@@ -1,28 +1,26 @@
 //! The alert, each kind of evidence, and the debrief.
 
-use hb_components::diagrams::scene::SceneView;
+use hb_components::diagrams::scene::{Binding, SceneView};
 use hb_components::draw::shape::{Shape, html};
 use hb_components::player::playback::Player;
+use hb_labs::trace_detective::incident::{INSTANCES, NEW_VERSION, ZONES};
+use hb_labs::trace_detective::params::{Evidence, Suspect};
+use hb_labs::trace_detective::telemetry::{Dashboard, SLOW_CALL};
+use hb_labs::trace_detective::{Telemetry, World, debrief, scene, selected_checkout, telemetry};
+use hb_service_lab::format::{self, duration, number, percent};
 use hb_service_sim::Trace;
 use hb_sim::capitalize;
 use leptos::prelude::*;
 
-use crate::trace_detective::incident::{INSTANCES, NEW_VERSION, ZONES};
-use crate::trace_detective::params::{Evidence, PERCENTILE, Suspect};
-use crate::trace_detective::telemetry::{Dashboard, SLOW_CALL};
-use crate::trace_detective::world::{World, telemetry};
-use crate::trace_detective::{Telemetry, debrief, scene};
-use hb_service_lab::format::{self, duration, number, percent};
-
 /// Draws the trace that is attached to the alert.
-pub fn alert(player: Player<World>) -> AnyView {
-    trace(player, |world| telemetry(world).exemplar())
+pub fn alert(player: Player<World>, binding: Option<Binding>) -> AnyView {
+    trace(player, binding, |world| telemetry(world).exemplar())
 }
 
 /// Renders one kind of evidence, as a trace or as a table.
-pub fn evidence(player: Player<World>, evidence: Evidence) -> AnyView {
+pub fn evidence(player: Player<World>, binding: Option<Binding>, evidence: Evidence) -> AnyView {
     let table: fn(&World) -> AnyView = match evidence {
-        Evidence::Traces => return trace(player, selected_checkout),
+        Evidence::Traces => return trace(player, binding, selected_checkout),
         Evidence::Metrics => |world| metrics(&telemetry(world)),
         Evidence::Heatmap => |world| heatmap(&telemetry(world)),
         Evidence::Logs => |world| {
@@ -32,61 +30,25 @@ pub fn evidence(player: Player<World>, evidence: Evidence) -> AnyView {
     table(player.history.get().last())
 }
 
-fn selected_checkout(world: &World) -> Option<&Trace> {
-    telemetry(world).checkout(world.params.config.get(PERCENTILE))
-}
-
-/// Compares the two measurements of the selected checkout's slowest call.
-pub fn slowest_call(world: &World) -> String {
-    let telemetry = telemetry(world);
-    let slowest = selected_checkout(world).and_then(|trace| telemetry.slowest_call(trace));
-
-    slowest.map_or_else(String::new, |(service, call)| {
-        format!(
-            "Not counting nested calls, the slowest call, to {}, took {}. Its span lasted {}.",
-            service.id(),
-            duration(call.latency),
-            duration(call.span)
-        )
-    })
-}
-
 /// Renders the root cause, its evidence, its fix, and the time taken.
 pub fn debrief(world: &World) -> AnyView {
-    let investigation = &world.params;
-    let cause = investigation.incident.cause;
-
-    let evidence = if investigation.is_fixed() {
-        "Splitting the hot key has removed the symptoms.".to_owned()
-    } else {
-        debrief::evidence(investigation.incident, &telemetry(world))
-            .unwrap_or_else(|| "This run’s telemetry doesn’t show the cause.".to_owned())
-    };
-    let route = cause.confirmed_by().map_or("alert’s trace", |evidence| evidence.key().id());
-    let time = format!(
-        "You took {} min. Par is {} min, using the {route}.",
-        investigation.minutes(),
-        cause.par()
-    );
-
-    let entries = [
-        ("Cause", format!("{}.", capitalize(&investigation.root_cause()))),
-        ("Evidence", evidence),
-        ("Fix", cause.fix().to_owned()),
-        ("Time", time),
-    ];
-    let entries = entries.into_iter().map(|(term, text)| html! { <dt>{term}</dt><dd>{text}</dd> });
+    let entries = debrief::entries(world)
+        .into_iter()
+        .map(|(term, text)| html! { <dt>{term}</dt><dd>{text}</dd> });
     html! { <dl class="debrief">{entries.collect_view()}</dl> }.into_any()
 }
 
 /// Draws the checkout that `select` picks.
-fn trace(player: Player<World>, select: fn(&World) -> Option<&Trace>) -> AnyView {
+fn trace(
+    player: Player<World>,
+    binding: Option<Binding>,
+    select: fn(&World) -> Option<&Trace>,
+) -> AnyView {
     let draw = Callback::new(move |canvas| {
         let history = player.history.get();
         scene::draw_trace(history.last(), select(history.last()), canvas)
     });
-    let stats = Signal::stored(Vec::new());
-    view! { <SceneView playback=player.playback draw stats /> }.into_any()
+    view! { <SceneView draw binding /> }.into_any()
 }
 
 /// Renders a table from its column headings, and a heading and cells for each row.

@@ -1,16 +1,16 @@
 //! Controls on the scatter plot that add and move scores.
 
-use leptos::prelude::*;
-use leptos::{ev, svg};
-
-use super::scatter::{Plot, plot};
-use crate::windows::scores::{self, MAX_SCORES, format_hms};
-use crate::windows::{Score, params};
 use hb_components::controls::drag_handle::pointer_position;
 use hb_components::dom::browser;
 use hb_components::draw::frame::Frame;
 use hb_components::player::playback::Playback;
+use hb_labs::windows::params;
+use hb_labs::windows::scores::{self, MAX_SCORES, Score, format_hms};
 use hb_sim::Micros;
+use leptos::prelude::*;
+use leptos::{ev, svg};
+
+use super::scatter::{Plot, plot};
 
 /// How far an arrow key moves a score, in seconds.
 const KEY_STEP: i64 = 10;

@@ -1,11 +1,16 @@
-//! Label placement that avoids scores, the watermark, and other labels.
+//! The chart's labels, and a placement that avoids scores, the watermark, and other labels.
 
-/// The estimated width of a space, in SVG units.
-const SPACE_WIDTH: f64 = 4.0;
-/// The estimated width of any other character.
-const CHARACTER_WIDTH: f64 = 8.0;
+use hb_components::draw::drawing::{label, path, rectangle};
+use hb_diagram::scene::text_width;
+use hb_labs::windows::{Pane, Timing};
+use leptos::prelude::*;
+
+/// The height of a pane's box.
+pub const CHIP_HEIGHT: f64 = 17.0;
+/// The distance from the middle of a line of text down to its baseline.
+const BASELINE_OFFSET: f64 = 4.7;
 /// The padding on both sides of a label together.
-const PADDING: f64 = 7.0;
+const PADDING: f64 = 8.0;
 
 /// A rectangle around the point `(x, y)`.
 #[derive(Clone, Copy, Debug)]
@@ -69,7 +74,40 @@ impl LabelLayout {
 }
 
 /// Estimates the width of `text`, including padding.
-pub fn text_width(text: &str) -> f64 {
-    let width = |character: char| if character == ' ' { SPACE_WIDTH } else { CHARACTER_WIDTH };
-    text.chars().map(width).sum::<f64>() + PADDING
+pub fn padded_width(text: &str) -> f64 {
+    text_width(text) + PADDING
+}
+
+/// Renders text vertically centered on `y`.
+pub fn text(
+    class: &'static str,
+    (x, y): (f64, f64),
+    anchor: &'static str,
+    content: String,
+) -> AnyView {
+    label(class, (x, y + BASELINE_OFFSET), anchor, content)
+}
+
+/// Renders a pane as a number in a box of the given width, centered on `(x, y)`.
+pub fn chip(pane: &Pane, (x, y): (f64, f64), width: f64, content: String) -> Vec<AnyView> {
+    let left = x - width / 2.0;
+    let right = x + width / 2.0;
+    let (box_class, text_class) = match (pane.is_retracted, pane.timing) {
+        (true, _) => ("windows-void", "windows-plain"),
+        (_, Timing::Early) => ("windows-early", "windows-plain"),
+        (_, Timing::OnTime) => ("windows-pane", "windows-number"),
+        (_, Timing::Late) => ("windows-correction", "windows-number"),
+    };
+
+    let mut parts = vec![
+        path(box_class, rectangle((left, y - CHIP_HEIGHT / 2.0), (right, y + CHIP_HEIGHT / 2.0))),
+        text(text_class, (x, y), "middle", content),
+    ];
+    if pane.is_retracted {
+        parts.push(path(
+            "windows-strike",
+            format!("M{left:.1} {:.1}L{right:.1} {:.1}", y + 6.0, y - 6.0),
+        ));
+    }
+    parts
 }

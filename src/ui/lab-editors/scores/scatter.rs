@@ -2,20 +2,11 @@
 //! shaded as closed above the point where the watermark passes it, so late scores fall in the
 //! shaded area.
 
-use leptos::prelude::*;
-
-use super::handles::ScoreHandles;
-use super::labels::{LabelLayout, text_width};
-use super::{CHIP_HEIGHT, chip, path, rectangle, text};
-use crate::windows::operator::FINAL_WATERMARK;
-use crate::windows::params::{self, AccumulationMode, MAX_WATERMARK_DELAY, SECOND, WindowKind};
-use crate::windows::scores::{END_TIME, START_TIME, format_hm, format_hms};
-use crate::windows::{Disposition, Pane, Score, Span, Timing, Windows};
 use hb_components::controls::drag_handle::{DragHandle, DragRange};
 use hb_components::diagrams::svg_figure::SvgFigure;
 use hb_components::draw::axis::Axis;
 use hb_components::draw::chart::Chart;
-use hb_components::draw::drawing::{label, polyline};
+use hb_components::draw::drawing::{label, path, polyline, rectangle};
 use hb_components::draw::frame::{Bounds, Frame};
 use hb_components::draw::hatching::hatch;
 use hb_components::draw::scale::Scale;
@@ -23,6 +14,13 @@ use hb_components::draw::shape::svg;
 use hb_components::player::playback::Playback;
 use hb_components::player::snapshot::WorldSnapshot;
 use hb_components::reactive::shared::Shared;
+use hb_labs::windows::params::{self, AccumulationMode, MAX_WATERMARK_DELAY, SECOND, WindowKind};
+use hb_labs::windows::scores::{END_TIME, START_TIME, Score, Span, format_hm, format_hms};
+use hb_labs::windows::{Disposition, FINAL_WATERMARK, Pane, Timing, Windows};
+use leptos::prelude::*;
+
+use super::handles::ScoreHandles;
+use super::labels::{CHIP_HEIGHT, LabelLayout, chip, padded_width, text};
 
 /// The margins of the plot, which hold the axis labels and the watermark's handle.
 const LEFT: f64 = 42.0;
@@ -191,7 +189,7 @@ fn watermark_label(
 
     layout.reserve_line(
         (watermark_x, HANDLE_Y),
-        (watermark_x + side * text_width(&content), HANDLE_Y),
+        (watermark_x + side * padded_width(&content), HANDLE_Y),
         20.0,
     );
     text("windows-name", (watermark_x + side * 15.0, HANDLE_Y), anchor, content)
@@ -306,7 +304,7 @@ fn pane_label(chart: Plot, world: &Windows, pane: &Pane, layout: &mut LabelLayou
         && params.kind == WindowKind::Tumbling
         && !params.early_results;
     let long_label = format!("sum {}", pane.value);
-    let long_width = text_width(&long_label);
+    let long_width = padded_width(&long_label);
     let has_room = is_wide
         && layout.fits((long_width, CHIP_HEIGHT), &label_candidates(chart, pane, long_width));
 
@@ -316,7 +314,7 @@ fn pane_label(chart: Plot, world: &Windows, pane: &Pane, layout: &mut LabelLayou
         _ => pane.value.to_string(),
     };
 
-    let width = text_width(&content);
+    let width = padded_width(&content);
     let position = layout.place((width, CHIP_HEIGHT), &label_candidates(chart, pane, width));
     chip(pane, position, width, content)
 }

@@ -21,7 +21,6 @@ use super::outcome::Outcome;
 use super::world::describe_estimate;
 use super::{Capacity, offers};
 
-const UNKNOWN: &str = "–";
 /// The color of the users and their traffic.
 const USERS: Tone = Tone::Purple;
 

@@ -4,10 +4,13 @@ use hb_diagram::scene::{Stat, Tone};
 use hb_sim::prose::format_thousands;
 use hb_sim::{History, Micros};
 
-use super::{UNKNOWN, USERS, fleet, loads};
+use super::{USERS, fleet, loads};
 use crate::capacity::Capacity;
 use crate::capacity::estimate::{Estimate, Role, rate};
 use crate::capacity::world::largest;
+
+/// The value of a number that hasn't been computed yet.
+const UNKNOWN: &str = "–";
 
 /// Returns the fleet's utilization if there is a fleet, and otherwise the bottleneck.
 pub fn stats(history: &History<Capacity>, at: Micros) -> Vec<Stat> {

@@ -22,11 +22,11 @@ use super::moment::{Client, LEAVING, Moment};
 use super::offers::{CLIENTS_NODE, REGISTRY_NODE, instance_node, node_name};
 use super::world::CLIENTS;
 
-const REGISTRY: Tone = Tone::Purple;
+pub(super) const REGISTRY: Tone = Tone::Purple;
 /// The color of the clients, their requests, and the instances that serve them.
-const TRAFFIC: Tone = Tone::Blue;
+pub(super) const TRAFFIC: Tone = Tone::Blue;
 /// The color of a failure that a retry makes up for.
-const RETRY: Tone = Tone::Gold;
+pub(super) const RETRY: Tone = Tone::Gold;
 /// The names of the clients in the picture, and their places in the order of refreshes.
 const SAMPLES: [(&str, usize); 2] = [("Client A", CLIENTS / 5), ("Client B", CLIENTS - 1)];
 /// How long a request takes to cross a wire, so that the eye can follow it.

@@ -6,7 +6,6 @@ use hb_sim::Explanation;
 use hb_sim::prose::count_of;
 
 use crate::discovery::moment::{LEAVING, Moment};
-use crate::discovery::params::Mode;
 use crate::discovery::world::{CLIENTS, STOCK};
 
 /// Names an instance.
@@ -24,11 +23,7 @@ pub(super) fn condition(moment: &Moment<'_>) -> Option<(&'static str, Tone)> {
     if moment.fault().is_none() {
         return (!moment.is_registered()).then_some(("draining", Tone::Gold));
     }
-    let word = match moment.params.mode {
-        Mode::DeregisterFirst | Mode::DeregisterLast => "stopped",
-        Mode::Killed => "killed",
-        Mode::Hung => "hung",
-    };
+    let word = moment.params.mode.result();
     Some((word, if moment.lost + moment.retried > 0 { Tone::Red } else { Tone::Gray }))
 }
 

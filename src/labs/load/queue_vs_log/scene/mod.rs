@@ -23,7 +23,7 @@ use super::outcome::Outcome;
 use super::{QueueVsLog, names};
 
 /// The color of the workers.
-const MACHINE: Tone = Tone::Gold;
+pub(super) const MACHINE: Tone = Tone::Gold;
 const TITLE_SIZE: f64 = 16.0;
 
 /// Draws each system as of `at`.

@@ -7,7 +7,7 @@ mod stats;
 #[cfg(test)]
 mod tests;
 mod timeline;
-mod wording;
+pub(super) mod wording;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{

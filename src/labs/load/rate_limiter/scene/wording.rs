@@ -37,7 +37,7 @@ pub(super) fn window_count(moment: &Moment<'_>, start: Micros) -> Option<String>
 }
 
 /// Returns the mark and the color of the busiest second.
-pub(super) fn verdict(moment: &Moment<'_>) -> (&'static str, Tone) {
+pub(in crate::rate_limiter) fn verdict(moment: &Moment<'_>) -> (&'static str, Tone) {
     match moment.verdict() {
         Verdict::WithinLimit => ("✓ ", Tone::Green),
         Verdict::Burst => ("", super::TOKEN),

@@ -22,15 +22,15 @@ pub use self::stats::stats;
 use self::waterfall::Waterfall;
 use super::checkout::Checkout;
 use super::offers;
-use super::params::{PERCENTILE, Suspect};
-use super::world::{World, telemetry};
+use super::params::Suspect;
+use super::world::{World, selected_checkout, telemetry};
 
 /// Draws the checkout at the selected percentile. In the chapter's incident, opening the heatmap
 /// or the metrics switches to Stock's instances, whose measurements arrive when the run ends.
 pub fn draw(history: &History<World>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.last();
     let telemetry = telemetry(world);
-    let trace = telemetry.checkout(world.params.config.get(PERCENTILE));
+    let trace = selected_checkout(world);
     let explanation = hb_service_lab::explain(history, at);
     let Some(checkout) = trace.and_then(|trace| Checkout::read(world, trace)) else {
         return Scene::new(canvas, format!("{} {}", explanation.headline, wording::NO_TRACE));
@@ -53,7 +53,7 @@ pub fn draw(history: &History<World>, at: Micros, canvas: Canvas) -> Scene {
 
 /// Draws any one checkout, such as the one that is attached to the alert. It has no callout, which
 /// would replace the headline with the alert and the time spent.
-pub(super) fn draw_trace(world: &World, trace: Option<&Trace>, canvas: Canvas) -> Scene {
+pub fn draw_trace(world: &World, trace: Option<&Trace>, canvas: Canvas) -> Scene {
     let Some(checkout) = trace.and_then(|trace| Checkout::read(world, trace)) else {
         return Scene::new(canvas, wording::NO_TRACE);
     };

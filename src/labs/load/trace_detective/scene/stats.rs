@@ -4,15 +4,15 @@ use hb_diagram::scene::{Stat, Tone};
 use hb_service_lab::format::{duration, percent};
 use hb_sim::{History, Micros};
 
-use crate::trace_detective::params::{HEATMAP, METRICS, PERCENTILE};
+use crate::trace_detective::params::{HEATMAP, METRICS};
 use crate::trace_detective::telemetry::latency;
-use crate::trace_detective::world::{World, telemetry};
+use crate::trace_detective::world::{World, selected_checkout, telemetry};
 
 /// Returns the selected checkout's latency, and how many of the others went wrong.
 pub fn stats(history: &History<World>, _at: Micros) -> Vec<Stat> {
     let world = history.last();
     let telemetry = telemetry(world);
-    let trace = telemetry.checkout(world.params.config.get(PERCENTILE));
+    let trace = selected_checkout(world);
     let root = trace.and_then(|trace| trace.spans.first());
 
     let selected = root.map_or_else(|| "–".to_owned(), |root| duration(latency(root)));

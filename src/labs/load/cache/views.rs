@@ -1,0 +1,16 @@
+//! The lab's views: its scene, charts, a trace, and a comparison of eviction policies.
+
+use hb_lab_views::{Editor, View, Views, service};
+
+use super::{Caching, LAB, charts, scene};
+
+/// Returns the lab's views.
+pub fn views() -> Views {
+    Views::for_service::<Caching>([
+        View::scene("Cache", scene::draw, scene::stats),
+        service::charts::<Caching>("load", "Database load", charts::ALL),
+        service::trace(),
+        View::editor("policies", "Policy comparison", Editor::CachePolicies)
+            .without_controls(LAB.key_parameters),
+    ])
+}
