@@ -74,3 +74,10 @@ fn the_callout_says_what_retries_did_not_save() {
         "Clients retry only once, and a retry failed too."
     );
 }
+
+#[test]
+fn a_planned_stop_is_not_listed_as_a_crash() {
+    let planned = simulate("refresh=1s;replace=2").transcript();
+    assert!(planned.contains("Stock D stops") && !planned.contains("crash"), "{planned}");
+    assert!(simulate("refresh=1s;mode=killed;lease=3s").transcript().contains("Stock C crashes"));
+}

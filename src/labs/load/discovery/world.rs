@@ -12,7 +12,7 @@ use super::invariants;
 use super::outcome::Outcome;
 use super::params::{self, Mode, Retries, Timing};
 use super::{LAB, Metric, Params, offers};
-use hb_service_lab::{Recording, ServiceLab, ServiceWorld, Setup};
+use hb_service_lab::{Recording, ServiceLab, ServiceWorld, Setup, format};
 
 /// A simulated run of the service discovery lab.
 pub type Discovery = ServiceWorld<Params>;
@@ -221,6 +221,12 @@ impl ServiceLab for Params {
 
     fn targets(&self) -> Vec<(&'static str, usize)> {
         Vec::new()
+    }
+
+    fn describe_fault(&self, fault: &Fault) -> Option<String> {
+        // The simulator has only one way to end a process.
+        let is_planned_stop = self.mode.is_planned() && fault.kind == FaultKind::Crash;
+        is_planned_stop.then(|| format!("{} stops", format::instance(STOCK, fault.instance)))
     }
 
     fn milestones(&self, _: &[Recording]) -> Vec<(Micros, String)> {
