@@ -17,6 +17,8 @@ use crate::format;
 const MAX_EVENTS: u64 = 1_500_000;
 /// The number of events that one call to [`Recorder::advance`] simulates.
 const SLICE_EVENTS: u64 = 2_000;
+/// How far a total can trail the picture before it has to say so.
+const UNNOTICED_LAG: Micros = Micros::from_millis(100);
 
 /// A design and the conditions to run it under.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -130,6 +132,18 @@ impl Recording {
     /// Returns the number of reporting intervals that have ended by `at`.
     pub fn completed(&self, at: Micros) -> usize {
         self.report.intervals.partition_point(|interval| interval.end <= at)
+    }
+
+    /// Returns a phrase such as “by 6 s” for the totals at `at`, if they can visibly trail a picture
+    /// of that moment. They count only the intervals that have ended.
+    pub fn totals_cutoff(&self, at: Micros) -> Option<String> {
+        let current = self.report.intervals.get(self.completed(at))?;
+        let length = current.end.minus(current.start);
+
+        // A fixed number of decimals keeps the text still during playback.
+        let decimals = usize::from(length < Micros::from_secs(1));
+        let seconds = current.start.0 as f64 / 1e6;
+        (at > current.start && length > UNNOTICED_LAG).then(|| format!("by {seconds:.decimals$} s"))
     }
 
     /// Returns the last interval that has ended by `at`, and its end or the time of the last change

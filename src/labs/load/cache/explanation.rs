@@ -48,10 +48,12 @@ impl Traffic {
                     format!(" The cache has had {}.", count(flushes as u64, "flush", "flushes"))
                 }
             };
-            return format!("{anomalies}. {failures}.{flushes}");
+            let cutoff = self.cutoff.as_ref().map_or_else(String::new, |text| format!(" {text}"));
+            return format!("{anomalies}. {failures}{cutoff}.{flushes}");
         }
 
-        let period = if self.is_settled { "overall" } else { "so far" };
+        let period =
+            if self.is_settled { "overall" } else { self.cutoff.as_deref().unwrap_or("so far") };
         let reads = self.hits + self.waits;
         let hit_ratio = || format::error_rate(self.hits as f64 / reads as f64);
         let cause = match self.miss_cause {
@@ -66,6 +68,7 @@ impl Traffic {
                 format!("At a hit ratio of {}", hit_ratio())
             }
             None if self.failed > 0 => return format!("{failures} {period}."),
+            None if self.cutoff.is_some() => return "No reads have been counted yet.".to_owned(),
             None => return "The cache has served no reads yet.".to_owned(),
         };
 

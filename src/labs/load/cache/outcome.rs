@@ -1,7 +1,7 @@
 //! What has become of the requests so far, and why.
 
-use hb_service_sim::{AnomalyKind, Change, Counter, Failure, FaultKind, Node, Scope, Stats};
 use hb_service_lab::{Period, Recording, ServiceWorld};
+use hb_service_sim::{AnomalyKind, Change, Counter, Failure, FaultKind, Node, Scope, Stats};
 use hb_sim::{History, Micros};
 
 use super::invariants;
@@ -35,6 +35,8 @@ pub(super) struct Traffic {
     pub finding: Finding,
     /// Whether the run has ended, with no query left in the queue to time out.
     pub is_settled: bool,
+    /// When the totals end, if that is visibly before this moment.
+    pub cutoff: Option<String>,
     pub is_violation: bool,
 }
 
@@ -119,6 +121,7 @@ impl Outcome {
             finding: harm(&world.params, recording, at)
                 .unwrap_or_else(|| load(&world.params, &period)),
             is_settled: is_finished && !has_queue(&period),
+            cutoff: recording.totals_cutoff(at),
             is_violation: invariants::IDS.iter().any(|id| history.is_violated(id, at)),
         })
     }

@@ -1,7 +1,7 @@
 //! The words for each outcome.
 
-use hb_service_sim::Failure;
 use hb_service_lab::format;
+use hb_service_sim::Failure;
 use hb_sim::prose::{count_of, format_thousands};
 use hb_sim::{Explanation, capitalize};
 
@@ -18,10 +18,13 @@ impl Outcome {
 
     fn headline(&self) -> String {
         let loss = capitalize(&describe_loss(self.lost));
-        let result = match self.shutdowns {
+        let mut result = match self.shutdowns {
             0 | 1 => loss,
             shutdowns => format!("{loss} in {shutdowns} shutdowns"),
         };
+        if let Some(cutoff) = &self.cutoff {
+            result = format!("{result} {cutoff}");
+        }
 
         let causes = self.failures.iter().map(|&(failure, count)| {
             let verb = match failure {

@@ -22,6 +22,8 @@ pub(super) struct Outcome {
     pub failures: Vec<(Failure, u64)>,
     pub lost: u64,
     pub retried: u64,
+    /// When the totals end, if that is visibly before this moment.
+    pub cutoff: Option<String>,
     pub is_violation: bool,
 }
 
@@ -105,6 +107,7 @@ impl Outcome {
             failures: period.failures(ATTEMPTS),
             lost: moment.lost,
             retried: moment.retried,
+            cutoff: recording.totals_cutoff(at),
             is_violation: history.is_violated(NOTHING_LOST, at),
         }
     }

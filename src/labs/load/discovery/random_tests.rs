@@ -25,7 +25,9 @@ fn check_picture(sample: &Sample<'_, Discovery>) {
     assert_eq!(recording.describe_faults(sample.at).len(), usize::from(is_drawn_down));
 
     let lost = recording.until(Scope::Overall, sample.at).failed();
-    assert_eq!(sample.stat("Lost requests").unwrap(), format_thousands(lost));
+    let label =
+        format!("Lost {}", recording.totals_cutoff(sample.at).as_deref().unwrap_or("requests"));
+    assert_eq!(sample.stat(&label).unwrap(), format_thousands(lost));
 }
 
 fn check_causes(sample: &Sample<'_, Discovery>, outcome: &Outcome) {

@@ -76,3 +76,13 @@ fn writes_and_refreshes_reach_the_database_without_a_miss() {
         assert_eq!(scene.text_of("misses/name").unwrap(), label);
     }
 }
+
+#[test]
+fn totals_that_trail_the_picture_say_when_they_end() {
+    let history = simulate("rate=10;do=5100ms:crash:n1");
+    let at = Micros::from_millis(5_900);
+
+    assert!(draw(&history, at, Canvas::Wide).description().starts_with("No requests fail by 5 s."));
+    assert_eq!(stats(&history, at)[1].label, "Failed by 5 s");
+    assert_eq!(stats(&history, Micros::from_secs(6))[1].label, "Failed so far");
+}

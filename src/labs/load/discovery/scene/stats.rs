@@ -16,6 +16,11 @@ use crate::discovery::world::CLIENTS;
 pub fn stats(history: &History<Discovery>, at: Micros) -> Vec<Stat> {
     let moment = Moment::read(history.last(), at);
     let callers = format!("{} of {CLIENTS}", moment.callers_at(moment.now));
+
+    let (retried, lost) = match history.last().recording().totals_cutoff(at) {
+        Some(cutoff) => (format!("Retried {cutoff}"), format!("Lost {cutoff}")),
+        None => ("Retried".to_owned(), "Lost requests".to_owned()),
+    };
     let stat = |label, count: u64, tone| {
         Stat::new(label, format_thousands(count), if count > 0 { tone } else { Tone::Ink })
     };
@@ -24,11 +29,11 @@ pub fn stats(history: &History<Discovery>, at: Micros) -> Vec<Stat> {
             let rate = format!("{}/s", format::number(moment.params.lookup_rate()));
             Stat::new("Registry lookups", rate, Tone::Ink)
         }
-        Retries::Refused | Retries::All => stat("Retried", moment.retried, RETRY),
+        Retries::Refused | Retries::All => stat(retried, moment.retried, RETRY),
     };
     vec![
         Stat::new(format!("Clients calling {}", wording::leaving(&moment)), callers, Tone::Ink),
         cost,
-        stat("Lost requests", moment.lost, Tone::Red),
+        stat(lost, moment.lost, Tone::Red),
     ]
 }

@@ -89,3 +89,15 @@ fn an_ejection_does_not_make_a_refresh_timely() {
     let scene = scene_at("eject=on", 13);
     assert_eq!(scene.text_of("client/1/note").unwrap(), "updated 9.9 s late");
 }
+
+#[test]
+fn totals_that_trail_the_picture_say_when_they_end() {
+    let history = simulate("refresh=1s;replace=2");
+    let at = Micros::from_millis(1_900);
+
+    assert!(
+        draw(&history, at, Canvas::Wide).description().starts_with("No requests were lost by 1 s.")
+    );
+    assert_eq!(stats(&history, at)[2].label, "Lost by 1 s");
+    assert_eq!(stats(&history, history.end())[2].label, "Lost requests");
+}

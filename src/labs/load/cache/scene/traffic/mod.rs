@@ -56,16 +56,21 @@ pub(super) fn draw(
 /// Returns the queries and the failures so far. With many keys, the hit ratio matters too.
 pub(super) fn stats(world: &ServiceWorld<Caching>, at: Micros) -> Vec<Stat> {
     let moment = Moment::read(world, at);
+    let (queries, period) = match world.recording().totals_cutoff(at) {
+        Some(cutoff) => (format!("Queries {cutoff}"), cutoff),
+        None => ("Database queries".to_owned(), "so far".to_owned()),
+    };
+
     let failed = moment.user_totals.failed();
     let failed_tone = if failed > 0 { Tone::Red } else { Tone::Ink };
     let mut stats = vec![
-        Stat::new("Database queries", format_thousands(moment.queries), Tone::Ink),
-        Stat::new("Failed so far", format_thousands(failed), failed_tone),
+        Stat::new(queries, format_thousands(moment.queries), Tone::Ink),
+        Stat::new(format!("Failed {period}"), format_thousands(failed), failed_tone),
     ];
 
     if !moment.has_one_key() {
         let ratio = hit_ratio(&moment.cache_totals).map_or_else(|| "–".to_owned(), format::percent);
-        stats.push(Stat::new("Hit ratio so far", ratio, Tone::Ink));
+        stats.push(Stat::new(format!("Hit ratio {period}"), ratio, Tone::Ink));
     }
     stats
 }
