@@ -7,6 +7,7 @@
 mod declaration;
 mod explanation;
 mod invariants;
+mod moment;
 mod narration;
 mod offers;
 mod outcome;

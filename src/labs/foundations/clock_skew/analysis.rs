@@ -7,11 +7,11 @@ use serde::Serialize;
 use super::entry::{ClockKind, LogEntry};
 use super::event::{Event, NtpResponse};
 use super::machine::Machine;
+use super::params;
 use super::world::ClockSkew;
-use super::{Metric, params};
-use hb_sim::{History, MS, Micros, Run};
+use hb_sim::{History, Micros, Run};
 
-pub use super::chart::{
+pub use super::clock_error::{
     ErrorCurve, ErrorPoint, SkewSummary, clock_error, largest_error, skew_summary,
 };
 
@@ -167,16 +167,4 @@ pub fn exchanges(history: &History<ClockSkew>) -> Vec<NtpResponse> {
         _ => None,
     });
     responses.collect()
-}
-
-/// Returns the named metric for a finished run.
-pub(super) fn metric(history: &History<ClockSkew>, metric: Metric) -> Option<f64> {
-    let stats = order_stats(history);
-    Some(match metric {
-        Metric::FinalValue => final_value(history)? as f64,
-        Metric::LostUpdates => stats.lost_updates as f64,
-        Metric::MisorderedPairs => stats.misordered_pairs as f64,
-        Metric::MisorderedCausalPairs => stats.misordered_causal_pairs as f64,
-        Metric::LargestErrorMs => largest_error(history) as f64 / MS as f64,
-    })
 }

@@ -5,7 +5,7 @@
 //! with the ground truth, and `scene` draws it.
 
 pub mod analysis;
-mod chart;
+mod clock_error;
 mod clock_sync;
 mod declaration;
 mod entry;
@@ -13,7 +13,10 @@ mod event;
 mod explanation;
 mod invariants;
 mod machine;
+mod metrics;
+mod moment;
 mod names;
+mod narration;
 mod offers;
 mod outcome;
 pub mod params;
@@ -31,5 +34,5 @@ use declaration::{Metric, OFFSET_RANGE};
 pub use entry::{ClockKind, LogEntry, Operation};
 pub use event::Event;
 use event::NtpResponse;
-pub use world::ClockSkew;
 pub use views::views;
+pub use world::ClockSkew;

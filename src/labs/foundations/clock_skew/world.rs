@@ -9,7 +9,7 @@ use super::machine::{Machine, PendingEntry};
 use super::outcome::Outcome;
 use super::params::{self, Direction, FOLLOW_UP_DELAY, MIN_DURATION, Params, machine_bit};
 use super::scheduled::Scheduled;
-use super::{Metric, analysis, invariants, offers};
+use super::{Metric, invariants, metrics, offers};
 use hb_sim::{
     Action, ActionTarget, Config, EventClass, Explanation, History, Importance, Lab, Micros, Offer,
     Property, Queue, Random, Run, World, cast,
@@ -316,7 +316,7 @@ impl World for ClockSkew {
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
-        analysis::metric(history, metric)
+        metrics::metric(history, metric)
     }
 }
 

@@ -11,8 +11,10 @@
 
 mod declaration;
 mod explanation;
+mod focus;
 mod invariants;
 mod membership;
+mod metrics;
 mod moment;
 mod narration;
 mod observer;
@@ -23,7 +25,6 @@ pub mod protocol;
 #[cfg(test)]
 mod random_tests;
 pub mod scene;
-mod story;
 #[cfg(test)]
 mod tests;
 mod views;

@@ -3,19 +3,19 @@
 use hb_sim::protocol::{Cluster, NodeId, Status};
 use hb_sim::{History, Micros};
 
+use super::focus::{Focus, Hop};
 use super::membership::{Entry, Health};
 use super::protocol::{MessageKind, Node};
-use super::story::{Hop, Story};
 use super::{Swim, observer};
 
 /// A run, as of one time.
 pub(super) struct Moment {
     pub now: Micros,
     pub world: Cluster<Swim>,
-    pub story: Story,
+    pub focus: Focus,
     /// The member whose probe is drawn.
     pub prober: NodeId,
-    /// The story's subject, or else the member that the prober has just pinged.
+    /// The subject, or else the member that the prober has just pinged.
     pub target: NodeId,
 }
 
@@ -24,21 +24,21 @@ impl Moment {
     pub fn new(history: &History<Cluster<Swim>>, at: Micros) -> Self {
         let now = at.min(history.end());
         let world = history.world_at(now);
-        let mut story = Story::read(history, now);
+        let mut focus = Focus::read(history, now);
         let split = observer::split(&world).map(<[NodeId; 2]>::from);
-        story.follow_false_death(&false_verdicts(&world, split), split);
+        focus.follow_false_death(&false_verdicts(&world, split), split);
 
-        let prober = story.prober();
-        let pinged = story.probe().map(|probe| probe.target);
+        let prober = focus.prober();
+        let pinged = focus.probe().map(|probe| probe.target);
         // Before its first ping, the default prober faces the next member on the ring.
-        let target = story.subject.or(pinged).unwrap_or(prober + 1);
-        Self { now, world, story, prober, target }
+        let target = focus.subject.or(pinged).unwrap_or(prober + 1);
+        Self { now, world, focus, prober, target }
     }
 
     /// Iterates over the members that are still in the group, other than the subject.
     pub fn judges(&self) -> impl Iterator<Item = &Node> {
         observer::survivors(&self.world)
-            .filter(|node| !node.has_left() && Some(node.own_entry().member) != self.story.subject)
+            .filter(|node| !node.has_left() && Some(node.own_entry().member) != self.focus.subject)
     }
 
     /// Returns how many of the judges list `member` with this health.
@@ -55,7 +55,7 @@ impl Moment {
     /// Returns the ID of a message of the probe, if it is still on its way.
     pub fn id_in_flight(&self, hop: &Hop) -> Option<u32> {
         self.world.in_flight().find_map(|(_, envelope)| {
-            let is_of_probe = Some(envelope.message.probe) == self.story.probe();
+            let is_of_probe = Some(envelope.message.probe) == self.focus.probe();
             (is_of_probe && envelope.from == hop.from && envelope.to == hop.to)
                 .then_some(envelope.id)
         })
@@ -63,8 +63,8 @@ impl Moment {
 
     /// Returns the subject's claim to be alive, if that is the newest thing anyone has heard.
     pub fn comeback(&self) -> Option<Entry> {
-        let subject = self.story.subject?;
-        let changes = self.judges().filter_map(|node| self.story.change(node.own_entry().member));
+        let subject = self.focus.subject?;
+        let changes = self.judges().filter_map(|node| self.focus.change(node.own_entry().member));
         let newest = changes
             .map(|change| change.entry)
             .reduce(|newest, entry| if entry.overrides(newest) { entry } else { newest })?;
@@ -79,8 +79,8 @@ impl Moment {
 
     /// Returns the members that were asked for an indirect probe, unless it has failed.
     pub fn helpers(&self) -> Vec<NodeId> {
-        let is_relevant = !self.story.has_failed() && self.comeback().is_none();
-        let requests = self.story.hops().iter().filter(|hop| hop.kind == MessageKind::PingReq);
+        let is_relevant = !self.focus.has_failed() && self.comeback().is_none();
+        let requests = self.focus.hops().iter().filter(|hop| hop.kind == MessageKind::PingReq);
         requests.filter(|_| is_relevant).map(|hop| hop.to).collect()
     }
 

@@ -1,8 +1,8 @@
 //! Compares what the members believe with what actually happened, which none of them can do.
 
+use super::Swim;
 use super::membership::{Entry, Health};
 use super::protocol::{Node, Step};
-use super::{Metric, Swim};
 use hb_sim::protocol::{Cluster, EventKind, NodeId, Status};
 use hb_sim::{History, Micros};
 
@@ -116,21 +116,6 @@ fn removal_delay(
         .filter(|entry| entry.at > crashed_at && entry.event.node == survivor.own_entry().member)
         .find(|entry| entry.event.note.iter().flatten().any(is_verdict));
     Some(removal.map_or(Micros::ZERO, |entry| entry.at.minus(crashed_at)))
-}
-
-/// Measures a finished run. Returns `None` for the time to a detection or removal that never came.
-pub(super) fn metric(history: &History<Cluster<Swim>>, metric: Metric) -> Option<f64> {
-    let cluster = history.last();
-    let end = history.end();
-
-    Some(match metric {
-        Metric::DetectionTime => seconds(Detection::at(history, end)?.detected_after?),
-        Metric::RemovalTime => seconds(Detection::at(history, end)?.removed_after?),
-        Metric::FalseDeaths => falsely_dead(cluster).count() as f64,
-        Metric::Load => {
-            f64::from(cluster.messages_sent()) / cluster.members().len() as f64 / seconds(end)
-        }
-    })
 }
 
 /// Converts a duration to seconds.

@@ -100,11 +100,11 @@ pub(super) struct Mistake {
 impl Mistake {
     /// Describes the probe that the scene draws, if it failed.
     fn of(history: &History<Cluster<Swim>>, moment: &Moment) -> Option<Self> {
-        let failure = moment.story.failure()?;
+        let failure = moment.focus.failure()?;
         let member = failure.probe.target;
         Some(Self {
             member,
-            had_helpers: moment.story.hops().iter().any(|hop| hop.kind == MessageKind::PingReq),
+            had_helpers: moment.focus.hops().iter().any(|hop| hop.kind == MessageKind::PingReq),
             was_suspected: failure.verdict.health == Health::Suspect,
             was_paused: history.world_at(failure.at).status(member) == Status::Paused,
         })
@@ -142,7 +142,7 @@ pub(super) enum Stage {
 
 impl Activity {
     fn of(moment: &Moment) -> Self {
-        let Moment { prober, target, ref story, ref world, .. } = *moment;
+        let Moment { prober, target, ref focus, ref world, .. } = *moment;
         let is_pending = |probe| world.states().any(|node| node.is_waiting_for(probe));
 
         let stage = if let Some(entry) = moment.comeback() {
@@ -151,11 +151,11 @@ impl Activity {
             Stage::DeclaredDead
         } else if moment.count(target, Health::Suspect) > 0 {
             Stage::Suspected
-        } else if let Some(helper) = story.successful_helper()
+        } else if let Some(helper) = focus.successful_helper()
             && world.status(target) == Status::Up
         {
             Stage::Reached(helper)
-        } else if !story.has_doubt() || !story.probe().is_some_and(is_pending) {
+        } else if !focus.has_doubt() || !focus.probe().is_some_and(is_pending) {
             Stage::Routine
         } else if moment.helpers().is_empty() {
             Stage::Waiting

@@ -6,7 +6,7 @@ use super::membership::{Entry, Health, MemberList};
 use super::narration::Letter;
 use super::outcome::Outcome;
 use super::params::{self, ProbeOrder};
-use super::{LAB, Metric, invariants, narration, observer, offers};
+use super::{LAB, Metric, invariants, metrics, narration, offers};
 use hb_sim::protocol::{Cluster, Context, Event, EventKind, Label, NodeId, Protocol};
 use hb_sim::{
     ActionTarget, Config, Explanation, History, Lab, Micros, Offer, Property, Random, Run,
@@ -436,6 +436,6 @@ impl Protocol for Swim {
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
-        observer::metric(history, metric)
+        metrics::metric(history, metric)
     }
 }

@@ -9,6 +9,8 @@ pub mod analysis;
 mod declaration;
 mod explanation;
 mod invariants;
+mod metrics;
+mod moment;
 mod narration;
 mod offers;
 mod outcome;

@@ -6,7 +6,7 @@ use super::declaration::LAB;
 use super::narration::Note;
 use super::outcome::Outcome;
 use super::params::Variant;
-use super::{Metric, analysis, invariants, offers, params};
+use super::{Metric, invariants, metrics, offers, params};
 use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use hb_sim::{
     ActionTarget, Config, Explanation, History, Lab, Micros, Offer, Property, Random, Run, cast,
@@ -273,6 +273,6 @@ impl Protocol for Generals {
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
-        analysis::metric(history.last(), metric)
+        metrics::metric(history.last(), metric)
     }
 }

@@ -4,9 +4,9 @@ use hb_diagram::scene::{Canvas, Dot, Label, Link, Pill, Point, Rect, Route, Scen
 use hb_sim::{ActionTarget, Micros};
 
 use super::layout::Layout;
-use super::moment::{self, Report};
 use super::{order_tone, wording};
 use crate::byzantine_generals::Generals;
+use crate::byzantine_generals::moment::{self, Report};
 use crate::byzantine_generals::offers::{node_of, title};
 use crate::byzantine_generals::params::{General, P, name};
 use crate::byzantine_generals::world::STEP_INTERVAL;

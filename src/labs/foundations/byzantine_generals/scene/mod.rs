@@ -3,7 +3,6 @@
 
 mod layout;
 mod messages;
-mod moment;
 #[cfg(test)]
 mod tests;
 pub mod twins;
@@ -16,8 +15,8 @@ use hb_diagram::scene::{
 use hb_sim::{History, Micros};
 
 use self::layout::Layout;
-use self::moment::{Report, Verdict};
 use super::Generals;
+use super::moment::{self, Report, Verdict};
 use super::offers::{node_of, title};
 use super::outcome::Outcome;
 use super::params::{General, Order, P, Params, name};

@@ -4,9 +4,9 @@
 use hb_diagram::scene::{Callout, Canvas, Group, Label, Pill, Rect, Route, Scene, Tone};
 use hb_sim::{History, Micros};
 
-use super::moment::{self, Report};
 use super::{general_tone, messages, order_tone, person, target, verdict_tone, wording};
 use crate::byzantine_generals::Generals;
+use crate::byzantine_generals::moment::{self, Report};
 use crate::byzantine_generals::params::{A, B, General, P, name};
 
 const NO_TWIN: &str = "This view needs three generals, and one traitor who sends a message to A.";

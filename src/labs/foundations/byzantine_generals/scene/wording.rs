@@ -1,7 +1,7 @@
 //! The scene's text.
 
-use super::moment::{self, Report, Verdict};
 use crate::byzantine_generals::Generals;
+use crate::byzantine_generals::moment::{self, Report, Verdict};
 use crate::byzantine_generals::params::{General, Order, P, Params, name};
 
 /// Returns a general's name with its role and loyalty, from the longest form to the shortest.

@@ -16,7 +16,7 @@ impl Painter<'_> {
         let layout = self.layout;
         self.scene.add("database/panel", Mark::area(layout.panel(), 10.0, Tone::Gray));
 
-        let stored = self.contest.stored;
+        let stored = self.moment.stored;
         let tone = stored.map_or(Tone::Gray, |write| tone_of(write.machine));
         let value = stored.map_or_else(String::new, |write| price(write.operation.value()));
         let actor = Actor::new(Icon::Component(Kind::Database), layout.database(), tone);
@@ -31,8 +31,8 @@ impl Painter<'_> {
     /// Draws a write's timestamp beside the sign. A long one moves outward, and then shrinks.
     pub(super) fn timestamp(&mut self, side: Side) {
         let layout = self.layout;
-        let Some(write) = self.contest.lane(side).write else { return };
-        let text = wording::timestamp(self.contest, write.timestamp);
+        let Some(write) = self.moment.lane(side).write else { return };
+        let text = wording::timestamp(self.moment, write.timestamp);
         let sign = layout.panel_row(1);
         let label_at = |x| Label::new(&text, Point::new(x, sign.y), tone_of(write.machine));
 
@@ -46,7 +46,7 @@ impl Painter<'_> {
 
     /// Says what the database did with a write.
     pub(super) fn outcome(&mut self, side: Side) {
-        let lane = self.contest.lane(side);
+        let lane = self.moment.lane(side);
         let Some(write) = lane.write else { return };
         let price = price(write.operation.value());
         let key = side.key("outcome");
@@ -54,7 +54,7 @@ impl Painter<'_> {
         let result = |text, tone| Pill::new(text, anchor, tone).filled();
         let note = |verb| Label::note(format!("{price} {verb}"), anchor);
 
-        match (side, self.contest.verdict) {
+        match (side, self.moment.verdict) {
             (Side::Later, Some(Verdict::Wins)) => {
                 self.scene.add(key, result(format!("✓ {price} kept"), Tone::Green));
             }
@@ -66,7 +66,7 @@ impl Painter<'_> {
             (Side::Earlier, Some(_)) if self.layout.canvas == Canvas::Narrow => {}
             (Side::Earlier, Some(Verdict::Wins)) => self.scene.add(key, note("replaced")),
             (Side::Earlier, Some(_)) => self.scene.add(key, note("kept")),
-            (_, None) if self.contest.committed(lane).is_none() => {
+            (_, None) if self.moment.committed(lane).is_none() => {
                 self.scene.add(key, note("pending"));
             }
             (_, None) => self.scene.add(key, note("saved")),
@@ -75,11 +75,11 @@ impl Painter<'_> {
 
     /// Draws the sign between the timestamps, and the callout that explains it.
     pub(super) fn verdict(&mut self) {
-        let contest = self.contest;
+        let moment = self.moment;
         let layout = self.layout;
-        let Some((earlier, later)) = contest.earlier.write.zip(contest.later.write) else { return };
-        let Some(text) = &contest.explanation.callout else { return };
-        let tone = if contest.verdict == Some(Verdict::Lost) { Tone::Red } else { Tone::Ink };
+        let Some((earlier, later)) = moment.earlier.write.zip(moment.later.write) else { return };
+        let Some(text) = &moment.explanation.callout else { return };
+        let tone = if moment.verdict == Some(Verdict::Lost) { Tone::Red } else { Tone::Ink };
 
         let sign = match earlier.timestamp.cmp(&later.timestamp) {
             Ordering::Less => "<",

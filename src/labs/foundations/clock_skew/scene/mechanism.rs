@@ -4,11 +4,11 @@ use hb_diagram::scene::{Align, Canvas, Dot, Label, Link, Mark, Pill, Point, Rect
 use hb_sim::{MS, Micros};
 use hb_theory::clocks::Reading;
 
-use super::contest::Jump;
 use super::layout::Side;
 use super::wording::{self, duration};
 use super::{Painter, tone_of};
 use crate::clock_skew::LogEntry;
+use crate::clock_skew::moment::Jump;
 use crate::clock_skew::names::{letter, milliseconds, person, price};
 use crate::clock_skew::outcome::NEGLIGIBLE_ERROR;
 
@@ -20,34 +20,34 @@ const MARGIN_INDENTS: [f64; 3] = [0.0, 16.0, 32.0];
 impl Painter<'_> {
     /// Draws a message, a commit wait, a clock's adjustment, or else the skew.
     pub(super) fn mechanism(&mut self) {
-        let contest = self.contest;
-        let Some(earlier) = contest.earlier.write else { return };
-        if let Some(receipt) = contest.receipt {
+        let moment = self.moment;
+        let Some(earlier) = moment.earlier.write else { return };
+        if let Some(receipt) = moment.receipt {
             self.message(&earlier, &receipt);
         } else if earlier.commit_wait() > Micros::ZERO {
             self.commit_wait(&earlier);
-        } else if let Some(change) = contest.adjustment(&contest.later)
-            && contest.earlier.machine != contest.later.machine
+        } else if let Some(change) = moment.adjustment(&moment.later)
+            && moment.earlier.machine != moment.later.machine
         {
             // This changes the later timestamp, which adjusting the other clock doesn't.
             let direction = if change < 0 { "back" } else { "ahead" };
-            let name = letter(contest.later.machine);
+            let name = letter(moment.later.machine);
             self.caption(
                 &format!("{name}’s clock moves {direction} {}", duration(change.abs())),
                 Tone::Ink,
             );
-        } else if let Some(jump) = contest.jump() {
+        } else if let Some(jump) = moment.jump() {
             self.jump(jump);
-        } else if let Some(change) = contest.adjustment(&contest.earlier) {
+        } else if let Some(change) = moment.adjustment(&moment.earlier) {
             self.caption(&format!("clock adjusted by {}", duration(change.abs())), Tone::Green);
-        } else if contest.skew().abs() >= NEGLIGIBLE_ERROR {
+        } else if moment.skew().abs() >= NEGLIGIBLE_ERROR {
             self.skew(&earlier);
         }
     }
 
     /// Draws the skew as the distance to where the other clock has the same reading.
     fn skew(&mut self, write: &LogEntry) {
-        let skew = self.contest.skew();
+        let skew = self.moment.skew();
         let start = self.layout.branch();
         let end = Point::new(self.layout.x_on_ruler(write.started_at, skew), start.y);
         self.scene.add("skew/arrow", Link::arrow(Route::straight(start, end), Tone::Red));
@@ -57,21 +57,21 @@ impl Painter<'_> {
 
     /// Draws the message that carries the earlier write's timestamp to the other server.
     fn message(&mut self, sent: &LogEntry, receipt: &LogEntry) {
-        let contest = self.contest;
+        let moment = self.moment;
         let start = self.layout.branch();
         let corner = Point::new(self.layout.x_on_ruler(receipt.started_at, 0), start.y);
         let end = Point::new(corner.x, self.layout.ruler(Side::Later).top);
-        let progress = contest.now.progress(sent.started_at, receipt.started_at);
+        let progress = moment.now.progress(sent.started_at, receipt.started_at);
         let route = Route([start, corner, corner, end]).until(progress);
 
         let price = price(sent.operation.value());
         let arrival = format!("{price} reaches {}", letter(receipt.machine));
         let writer = person(receipt.machine);
-        let (text, tone) = if receipt.started_at > contest.now {
+        let (text, tone) = if receipt.started_at > moment.now {
             (format!("{price} is on its way"), tone_of(sent.machine))
-        } else if contest.later.write.is_none() {
+        } else if moment.later.write.is_none() {
             (arrival, tone_of(sent.machine))
-        } else if receipt.started_at > contest.later.time {
+        } else if receipt.started_at > moment.later.time {
             (format!("{arrival} after {writer} writes"), Tone::Red)
         } else {
             (format!("{arrival} before {writer} writes"), Tone::Green)
@@ -90,7 +90,7 @@ impl Painter<'_> {
         const LEAD: f64 = 20.0;
 
         let start = route.point_at(0.0);
-        let text = format!("stamped {}", wording::timestamp(self.contest, sent.timestamp));
+        let text = format!("stamped {}", wording::timestamp(self.moment, sent.timestamp));
         let tag = Pill::new(text, start.offset(LEAD, 0.0), tone_of(sent.machine));
         let tag = tag.align(Align::Start);
         if self.layout.canvas == Canvas::Wide && tag.bounds().right + LEAD < route.point_at(1.0).x {
@@ -114,7 +114,7 @@ impl Painter<'_> {
         });
         self.scene.add_first_that_fits("margin", labels);
 
-        let until = self.contest.now.min(write.committed_at);
+        let until = self.moment.now.min(write.committed_at);
         let waited = until.minus(write.started_at).signed();
         if waited == 0 {
             return;
@@ -126,7 +126,7 @@ impl Painter<'_> {
             self.caption(&format!("has waited {}", duration(waited)), Tone::Green);
         } else {
             self.caption(&wording::finished_wait(waited, margin), Tone::Green);
-            self.landing(end, self.contest.later.reading(until), Tone::Green);
+            self.landing(end, self.moment.later.reading(until), Tone::Green);
         }
     }
 
@@ -191,7 +191,7 @@ impl Painter<'_> {
     /// Names the mechanism, just above it. The longest names and prices need smaller text.
     fn caption(&mut self, text: &str, tone: Tone) {
         let size = self.layout.text_size();
-        let may_have_tag = self.contest.receipt.is_some() && self.layout.canvas == Canvas::Wide;
+        let may_have_tag = self.moment.receipt.is_some() && self.layout.canvas == Canvas::Wide;
         let rise = size * if may_have_tag { 1.6 } else { 1.1 };
         let label = Label::new(text, self.layout.branch().offset(CAPTION_INDENT, -rise), tone);
         let labels = [size, 12.0].map(|size| label.clone().align(Align::Start).size(size));

@@ -3,65 +3,27 @@
 //! Every server holds a replica. The scene draws them as one database, with the price that they all
 //! end up with.
 
-mod contest;
 mod database;
 mod layout;
 mod mechanism;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod timeline;
 mod wording;
 
-use hb_diagram::scene::{Canvas, Rect, Scene, Stat, Tone};
+use hb_diagram::scene::{Canvas, Rect, Scene, Tone};
 use hb_sim::{History, Micros};
-use hb_theory::time::format_signed_duration;
 
-pub use self::contest::Contest;
-use self::contest::Lane;
 use self::layout::{Layout, Side};
+pub use self::stats::stats;
 use super::ClockSkew;
-use super::analysis::lost_updates;
-use super::chart::spread;
-use super::names::{SERVER_A, SERVER_B, letter};
+use super::moment::{Lane, Moment};
+use super::names::{SERVER_A, SERVER_B};
 
 /// Draws the latest write as of `at`, and the earlier write that it has to beat.
 pub fn draw(history: &History<ClockSkew>, at: Micros, canvas: Canvas) -> Scene {
-    Contest::at(history, at).draw(canvas)
-}
-
-/// Returns the numbers under the picture, and any clock jumps that NTP hasn't corrected.
-pub fn stats(history: &History<ClockSkew>, at: Micros) -> Vec<Stat> {
-    let contest = Contest::at(history, at);
-    let world = history.world_at(at);
-    let gap = contest.time_between_writes().unwrap_or_else(|| "–".to_owned());
-    let lost = lost_updates(world.log(), world.order()).len();
-    let mut stats = vec![
-        Stat::new("Time between writes", gap, Tone::Ink),
-        skew(&contest, &world),
-        Stat::new("Lost writes", lost.to_string(), if lost > 0 { Tone::Red } else { Tone::Ink }),
-    ];
-
-    let jumped = world.machines().iter().filter(|machine| machine.jump_since_sync != 0);
-    let jumps = Vec::from_iter(jumped.map(|machine| {
-        format!("{} {}", letter(machine.number), format_signed_duration(machine.jump_since_sync))
-    }));
-    if !jumps.is_empty() {
-        stats.push(Stat::new("Clock jumps", jumps.join(", "), Tone::Red));
-    }
-    stats
-}
-
-/// Returns the skew between the two pictured clocks, or among all if only one is pictured.
-fn skew(contest: &Contest, world: &ClockSkew) -> Stat {
-    let Contest { earlier, later, now, .. } = contest;
-    if earlier.machine == later.machine {
-        let errors = world.machines().iter().map(|machine| machine.clock.error(*now));
-        return Stat::new("Skew, all servers", wording::duration(spread(errors)), Tone::Ink);
-    }
-
-    let current = wording::duration((earlier.current_error - later.current_error).abs());
-    let is_as_drawn = earlier.write.is_none() || current == wording::duration(contest.skew().abs());
-    Stat::new(if is_as_drawn { "Clock skew" } else { "Clock skew now" }, current, Tone::Ink)
+    Moment::at(history, at).draw(canvas)
 }
 
 /// Where the reader can drag a server's clock.
@@ -75,13 +37,13 @@ pub struct DraggableClock {
     pub units_per_micro: f64,
 }
 
-impl Contest {
+impl Moment {
     /// Draws the two writes and the database.
     pub fn draw(&self, canvas: Canvas) -> Scene {
         let mut painter = Painter {
             scene: Scene::new(canvas, wording::description(self)),
             layout: self.layout(canvas),
-            contest: self,
+            moment: self,
         };
 
         // Labels that can be left out come last, and take the room that remains.
@@ -130,7 +92,7 @@ impl Contest {
 struct Painter<'a> {
     scene: Scene,
     layout: Layout,
-    contest: &'a Contest,
+    moment: &'a Moment,
 }
 
 /// Returns the color of a server, its user, and their writes.

@@ -29,9 +29,9 @@ const SHORT_HAND_TURN: f64 = 10.0 / 12.0;
 impl Painter<'_> {
     /// Draws a server with its clock, and says how wrong the clock is.
     pub(super) fn server(&mut self, side: Side) {
-        let lane = self.contest.lane(side);
+        let lane = self.moment.lane(side);
         let tone = tone_of(lane.machine);
-        let is_repeat = side == Side::Later && lane.machine == self.contest.earlier.machine;
+        let is_repeat = side == Side::Later && lane.machine == self.moment.earlier.machine;
         let name = if is_repeat { "Same server".to_owned() } else { server(lane.machine) };
         let area = self.layout.machine(side);
         let [rack, face] = [area.left, area.right - area.height()]
@@ -102,7 +102,7 @@ impl Painter<'_> {
     /// Draws the writer and the clock's reading, on a line that leads down to the database.
     pub(super) fn write(&mut self, side: Side) {
         let layout = self.layout;
-        let lane = self.contest.lane(side);
+        let lane = self.moment.lane(side);
         let Some(write) = lane.write else { return };
         let tone = tone_of(write.machine);
         let writer = layout.person(side);
@@ -117,7 +117,7 @@ impl Painter<'_> {
             self.scene.add("line", line.width(1.8));
         }
         let route = Route::straight(at_height(lower.bottom), at_height(layout.panel().top - 1.0));
-        let is_committed = self.contest.committed(lane).is_some();
+        let is_committed = self.moment.committed(lane).is_some();
         let delivery = if is_committed { Link::arrow(route, tone) } else { Link::idle(route) };
         self.scene.add(side.key("delivery"), delivery);
 
@@ -159,12 +159,12 @@ impl Painter<'_> {
     pub(super) fn true_time(&mut self) {
         let layout = self.layout;
         let ruler = layout.ruler(Side::Earlier);
-        let x = layout.x(self.contest.now);
-        if self.contest.verdict.is_none() && (ruler.left..ruler.right).contains(&x) {
+        let x = layout.x(self.moment.now);
+        if self.moment.verdict.is_none() && (ruler.left..ruler.right).contains(&x) {
             self.scene.add("now", Dot::new(Point::new(x, ruler.top), 3.5, Tone::Ink).moving());
         }
 
-        let Some(gap) = self.contest.time_between_writes() else { return };
+        let Some(gap) = self.moment.time_between_writes() else { return };
         let end = layout.person(Side::Later).left_center().offset(-3.0, 0.0);
         let start = Point::new(layout.column(Side::Earlier), end.y);
         if layout.canvas == Canvas::Narrow {
@@ -180,9 +180,9 @@ impl Painter<'_> {
     /// Draws a clock's ruler, with a break where the clock jumps.
     pub(super) fn ruler(&mut self, side: Side) {
         let layout = self.layout;
-        let tone = tone_of(self.contest.lane(side).machine);
+        let tone = tone_of(self.moment.lane(side).machine);
         let ruler = layout.ruler(side);
-        let jump = self.contest.jump().filter(|_| side == Side::Earlier);
+        let jump = self.moment.jump().filter(|_| side == Side::Earlier);
 
         let mut band = ruler;
         if let Some(x) = jump.map(|jump| layout.x_on_ruler(jump.at, 0)) {
@@ -194,14 +194,14 @@ impl Painter<'_> {
 
         // After a jump, the same numbers would appear twice. Beside a message, they are clutter.
         let has_numbers =
-            layout.canvas == Canvas::Wide && jump.is_none() && self.contest.receipt.is_none();
+            layout.canvas == Canvas::Wide && jump.is_none() && self.moment.receipt.is_none();
         self.ticks(side, has_numbers);
     }
 
     /// Draws a clock's ticks where they fall in true time.
     fn ticks(&mut self, side: Side, has_numbers: bool) {
         let layout = self.layout;
-        let lane = self.contest.lane(side);
+        let lane = self.moment.lane(side);
         let tone = tone_of(lane.machine);
         let ruler = layout.ruler(side);
 

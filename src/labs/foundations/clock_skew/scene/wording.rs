@@ -2,8 +2,8 @@
 
 use hb_theory::time::span;
 
-use super::contest::{Contest, Lane};
 use crate::clock_skew::entry::Timestamp;
+use crate::clock_skew::moment::{Lane, Moment};
 use crate::clock_skew::names::{accuracy, person, price, server};
 use crate::clock_skew::outcome::NEGLIGIBLE_ERROR;
 
@@ -20,8 +20,8 @@ fn rounded(micros: i64) -> i64 {
 }
 
 /// Formats a timestamp with enough digits to tell the two writes apart.
-pub(super) fn timestamp(contest: &Contest, timestamp: Timestamp) -> String {
-    let writes = contest.earlier.write.zip(contest.later.write);
+pub(super) fn timestamp(moment: &Moment, timestamp: Timestamp) -> String {
+    let writes = moment.earlier.write.zip(moment.later.write);
     let gap = writes.map_or(0, |(earlier, later)| earlier.timestamp.offset_from(&later.timestamp));
     match timestamp {
         Timestamp::Lamport(count) => format!("counter {}", count.0),
@@ -48,23 +48,23 @@ pub(super) fn finished_wait(waited: i64, margin: i64) -> String {
 }
 
 /// Returns the scene's text equivalent.
-pub(super) fn description(contest: &Contest) -> String {
-    let mut sentences = vec![contest.explanation.headline.clone()];
-    for lane in [&contest.earlier, &contest.later] {
+pub(super) fn description(moment: &Moment) -> String {
+    let mut sentences = vec![moment.explanation.headline.clone()];
+    for lane in [&moment.earlier, &moment.later] {
         let verb = if lane.has_changed() { "" } else { "is " };
         let status = clock_status(lane);
         sentences.push(format!("{}’s clock {verb}{status}.", server(lane.machine)));
         sentences.extend(lane.write.map(|write| {
             let price = price(write.operation.value());
-            let timestamp = timestamp(contest, write.timestamp);
+            let timestamp = timestamp(moment, write.timestamp);
             format!("{} writes {price}, stamped {timestamp}.", person(write.machine))
         }));
     }
 
-    sentences.push(match contest.stored {
+    sentences.push(match moment.stored {
         Some(write) => format!("The database keeps {}.", price(write.operation.value())),
         None => "The database is empty.".to_owned(),
     });
-    sentences.extend(contest.explanation.callout.clone());
+    sentences.extend(moment.explanation.callout.clone());
     sentences.join(" ")
 }

@@ -6,10 +6,10 @@ use hb_sim::protocol::{DropReason, NodeId, Status};
 
 use super::layout::Layout;
 use super::{ACK, GOSSIP, PING, crosses};
+use crate::swim::focus::Hop;
 use crate::swim::membership::Health;
 use crate::swim::moment::Moment;
 use crate::swim::narration::Letter;
-use crate::swim::story::Hop;
 
 /// How far along its route a lost message gets.
 const LOSS_POINT: f64 = 0.5;
@@ -84,7 +84,7 @@ impl Arrows<'_> {
         let ack = self.hop(moment.target, moment.prober);
 
         // An ack from before a crash would look like an answer from the crashed member.
-        let is_outdated = has_crashed && ack.is_some() && !moment.story.has_doubt();
+        let is_outdated = has_crashed && ack.is_some() && !moment.focus.has_doubt();
         let Some(ping) = self.hop(moment.prober, moment.target).filter(|_| !is_outdated) else {
             if is_cut {
                 self.routes.push(route);
@@ -100,7 +100,7 @@ impl Arrows<'_> {
             self.scene.add("link", Link::idle(route));
         }
         self.exchange(moment.prober, moment.target);
-        if !moment.story.has_doubt() {
+        if !moment.focus.has_doubt() {
             self.label("ping", "Ping: “Are you alive?”", route, Side::Left, PING);
         }
 
@@ -111,7 +111,7 @@ impl Arrows<'_> {
             None if ping.loss.is_some_and(|reason| reason != DropReason::Down) => {
                 ("Ping lost", Tone::Red)
             }
-            None if moment.story.has_doubt() => ("No answer", Tone::Red),
+            None if moment.focus.has_doubt() => ("No answer", Tone::Red),
             None => return,
         };
 
@@ -144,7 +144,7 @@ impl Arrows<'_> {
         let moment = self.moment;
         let mut labels = Vec::new();
         for member in moment.members().filter(|member| *member != moment.target) {
-            let change = moment.story.change(member).filter(|change| change.entry.health == health);
+            let change = moment.focus.change(member).filter(|change| change.entry.health == health);
             let Some(source) = change.and_then(|change| change.source) else { continue };
 
             // Secondhand news across the ring would cross the ping and its label.
@@ -205,7 +205,7 @@ impl Arrows<'_> {
 
     /// Returns the probe's message from one member to another.
     fn hop(&self, from: NodeId, to: NodeId) -> Option<Hop> {
-        self.moment.story.hops().iter().copied().find(|hop| hop.from == from && hop.to == to)
+        self.moment.focus.hops().iter().copied().find(|hop| hop.from == from && hop.to == to)
     }
 
     /// Labels one side of a route, if there is room.

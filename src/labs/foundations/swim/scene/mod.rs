@@ -162,7 +162,7 @@ fn server(scene: &mut Scene, moment: &Moment, member: NodeId, bounds: Rect) {
 
 /// Draws the time that a member still gives the subject, if it suspects it.
 fn suspicion_timer(scene: &mut Scene, moment: &Moment, member: NodeId, center: Point) {
-    let Some(change) = moment.story.change(member) else { return };
+    let Some(change) = moment.focus.change(member) else { return };
     if moment.belief(member) != Some(Health::Suspect) {
         return;
     }

@@ -128,7 +128,7 @@ fn an_eviction_shows_the_probe_that_its_victim_heard_of() {
     let moment = Moment::new(&history, Micros::END);
 
     assert!(moment.target == 1 && moment.has_left(1));
-    assert!(moment.story.failure().unwrap().at > Micros::from_secs(8));
+    assert!(moment.focus.failure().unwrap().at > Micros::from_secs(8));
 }
 
 #[test]

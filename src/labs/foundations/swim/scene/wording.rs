@@ -70,7 +70,7 @@ pub(super) fn caption(moment: &Moment) -> (String, Tone) {
         (says(Health::Dead, "is dead"), if is_wrong { Tone::Red } else { Tone::Green })
     } else if beliefs.contains(&Health::Suspect) {
         (says(Health::Suspect, "may be dead"), SUSPICION)
-    } else if moment.story.subject.is_none() {
+    } else if moment.focus.subject.is_none() {
         ("The other members do the same".to_owned(), Tone::Gray)
     } else {
         ("The group".to_owned(), Tone::Gray)
@@ -80,10 +80,10 @@ pub(super) fn caption(moment: &Moment) -> (String, Tone) {
 /// Returns the scene's text equivalent.
 pub(super) fn description(moment: &Moment, headline: &str) -> String {
     let mut text = format!("{headline} The group has {} members.", moment.world.members().len());
-    if let Some(probe) = moment.story.probe() {
+    if let Some(probe) = moment.focus.probe() {
         text += &format!(" {} has pinged {}.", Letter(probe.origin), Letter(probe.target));
     }
-    if let Some(subject) = moment.story.subject {
+    if let Some(subject) = moment.focus.subject {
         text += &format!(
             " Member {} is listed as alive by {}, as suspect by {}, and as dead by {}.",
             Letter(subject),

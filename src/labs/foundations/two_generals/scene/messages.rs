@@ -4,8 +4,8 @@ use hb_diagram::scene::{Actor, Align, Dot, Icon, Label, Link, Rect, Route, Scene
 use hb_sim::ActionTarget;
 
 use super::layout::Layout;
-use super::moment::{CAPTURE_POINT, Dispatch, Fate, Moment};
 use super::{tone_of, wording};
+use crate::two_generals::moment::{CAPTURE_POINT, Dispatch, Fate, Moment};
 use crate::two_generals::protocol::{A, B};
 
 /// The most messages that fit between the camps.

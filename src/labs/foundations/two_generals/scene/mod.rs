@@ -2,7 +2,6 @@
 
 mod layout;
 mod messages;
-mod moment;
 mod scenery;
 #[cfg(test)]
 mod tests;
@@ -13,7 +12,7 @@ use hb_sim::protocol::{Cluster, NodeId, Protocol as _};
 use hb_sim::{History, Micros};
 
 use self::layout::Layout;
-use self::moment::{Moment, Stance};
+use super::moment::{Moment, Stance};
 use super::outcome::Outcome;
 use super::protocol::{A, General, Generals};
 

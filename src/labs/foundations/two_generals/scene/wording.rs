@@ -3,7 +3,7 @@
 use hb_diagram::scene::Canvas;
 use hb_sim::protocol::NodeId;
 
-use super::moment::{Fate, Moment, Stance};
+use crate::two_generals::moment::{Fate, Moment, Stance};
 use crate::two_generals::narration::describe_knowledge;
 use crate::two_generals::protocol::{General, Generals, Message};
 

@@ -43,7 +43,7 @@ pub(super) struct Failure {
 
 /// What has happened so far, as far as the scene is concerned.
 #[derive(Default)]
-pub(super) struct Story {
+pub(super) struct Focus {
     /// The member that the latest fault hit, or else the latest one whose probe went wrong.
     /// A live member that was declared dead takes priority over both.
     pub subject: Option<NodeId>,
@@ -69,17 +69,17 @@ pub(super) struct Story {
     changes: BTreeMap<(NodeId, NodeId), Change>,
 }
 
-impl Story {
+impl Focus {
     /// Reads the events up to `at`.
     pub fn read(history: &History<Cluster<Swim>>, at: Micros) -> Self {
-        let mut story = Self::default();
+        let mut focus = Self::default();
         for entry in history.entries_until(at) {
-            story.read_event(entry.at, &entry.event);
+            focus.read_event(entry.at, &entry.event);
             for step in entry.event.note.iter().flatten() {
-                story.read_step(entry.at, &entry.event, step);
+                focus.read_step(entry.at, &entry.event, step);
             }
         }
-        story
+        focus
     }
 
     /// Turns to a live member that was declared dead, unless the subject already is one.
@@ -249,7 +249,7 @@ impl Story {
         self.origins.entry((probe.origin, as_dead(verdict))).or_insert(probe);
     }
 
-    /// Makes the member that a fault hit the subject, and starts its story over.
+    /// Makes the member that a fault hit the subject, and starts over.
     fn follow_fault(&mut self, at: Micros, member: NodeId) {
         self.subject = Some(member);
         self.fault_time = Some(at);

@@ -3,10 +3,10 @@
 use hb_sim::{Explanation, History, Micros};
 use hb_theory::clocks::{Clock, Reading};
 
-use crate::clock_skew::chart::{ClockSegment, segments};
-use crate::clock_skew::names::{SERVER_A, SERVER_B};
-use crate::clock_skew::outcome::{NEGLIGIBLE_ERROR, Outcome, Verdict};
-use crate::clock_skew::{ClockKind, ClockSkew, LogEntry, Operation};
+use super::clock_error::{ClockSegment, segments};
+use super::names::{SERVER_A, SERVER_B};
+use super::outcome::{NEGLIGIBLE_ERROR, Outcome, Verdict};
+use super::{ClockKind, ClockSkew, LogEntry, Operation};
 
 /// The time between the writes that the timelines leave room for, in a run with fewer than two.
 const DEFAULT_GAP: Micros = Micros::from_millis(40);
@@ -60,7 +60,7 @@ pub(super) struct Jump {
 
 /// The latest write, and the earlier one that it has to beat.
 #[derive(Debug)]
-pub struct Contest {
+pub struct Moment {
     pub(super) earlier: Lane,
     pub(super) later: Lane,
     /// The committed write with the highest timestamp, which every server ends up with.
@@ -74,7 +74,7 @@ pub struct Contest {
     pub(super) now: Micros,
 }
 
-impl Contest {
+impl Moment {
     /// Picks the writes as of `now`.
     pub fn at(history: &History<ClockSkew>, now: Micros) -> Self {
         let log = history.last().log().iter();

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use hb_sim::protocol::{Cluster, Envelope, EventKind, NodeId};
 use hb_sim::{History, Micros};
 
-use crate::two_generals::analysis;
-use crate::two_generals::protocol::{A, B, General, Generals, Message};
+use super::analysis;
+use super::protocol::{A, B, General, Generals, Message};
 
 /// How far across the valley a messenger gets before being captured.
 pub(super) const CAPTURE_POINT: f64 = 0.5;

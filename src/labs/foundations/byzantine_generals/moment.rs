@@ -1,7 +1,7 @@
 //! What is true at one moment of a run: what each lieutenant has been told, and how it ended.
 
-use crate::byzantine_generals::Generals;
-use crate::byzantine_generals::params::{General, Order, P, Strategy};
+use super::Generals;
+use super::params::{General, Order, P, Strategy};
 
 /// What one general told a lieutenant that the commander's order is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,0 +1,47 @@
+//! The numbers under the picture.
+
+use hb_diagram::scene::{Stat, Tone};
+use hb_sim::{History, Micros};
+use hb_theory::time::format_signed_duration;
+
+use super::wording;
+use crate::clock_skew::ClockSkew;
+use crate::clock_skew::analysis::lost_updates;
+use crate::clock_skew::clock_error::spread;
+use crate::clock_skew::moment::Moment;
+use crate::clock_skew::names::letter;
+
+/// Returns the numbers under the picture, and any clock jumps that NTP hasn't corrected.
+pub fn stats(history: &History<ClockSkew>, at: Micros) -> Vec<Stat> {
+    let moment = Moment::at(history, at);
+    let world = history.world_at(at);
+    let gap = moment.time_between_writes().unwrap_or_else(|| "–".to_owned());
+    let lost = lost_updates(world.log(), world.order()).len();
+    let mut stats = vec![
+        Stat::new("Time between writes", gap, Tone::Ink),
+        skew(&moment, &world),
+        Stat::new("Lost writes", lost.to_string(), if lost > 0 { Tone::Red } else { Tone::Ink }),
+    ];
+
+    let jumped = world.machines().iter().filter(|machine| machine.jump_since_sync != 0);
+    let jumps = Vec::from_iter(jumped.map(|machine| {
+        format!("{} {}", letter(machine.number), format_signed_duration(machine.jump_since_sync))
+    }));
+    if !jumps.is_empty() {
+        stats.push(Stat::new("Clock jumps", jumps.join(", "), Tone::Red));
+    }
+    stats
+}
+
+/// Returns the skew between the two pictured clocks, or among all if only one is pictured.
+fn skew(moment: &Moment, world: &ClockSkew) -> Stat {
+    let Moment { earlier, later, now, .. } = moment;
+    if earlier.machine == later.machine {
+        let errors = world.machines().iter().map(|machine| machine.clock.error(*now));
+        return Stat::new("Skew, all servers", wording::duration(spread(errors)), Tone::Ink);
+    }
+
+    let current = wording::duration((earlier.current_error - later.current_error).abs());
+    let is_as_drawn = earlier.write.is_none() || current == wording::duration(moment.skew().abs());
+    Stat::new(if is_as_drawn { "Clock skew" } else { "Clock skew now" }, current, Tone::Ink)
+}

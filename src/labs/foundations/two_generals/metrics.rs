@@ -1,0 +1,35 @@
+//! The numbers measured from a whole run.
+
+use hb_sim::protocol::Cluster;
+
+use super::Metric;
+use super::analysis::{Attackers, attackers, solo_attack_probability};
+use super::protocol::{A, Generals};
+
+/// Returns the named metric for a finished run.
+pub(super) fn metric(world: &Cluster<Generals>, metric: Metric) -> Option<f64> {
+    let attackers = attackers(world);
+    let Generals { threshold, length, copies, delivery_limit, loss } = *world.protocol();
+
+    Some(match metric {
+        Metric::Alone => f64::from(attackers.len() == 1),
+        Metric::Both => f64::from(attackers.len() == 2),
+        Metric::Attackers => {
+            let who = match attackers[..] {
+                [] => Attackers::Neither,
+                [A] => Attackers::OnlyA,
+                [_] => Attackers::OnlyB,
+                _ => Attackers::Both,
+            };
+            f64::from(who as u8)
+        }
+        Metric::TotalMessengers | Metric::Risk if threshold.is_some() => return None,
+        Metric::TotalMessengers => f64::from(copies) * f64::from(length),
+        Metric::Risk if delivery_limit.is_some() => return None,
+        Metric::Risk => {
+            // The loss is a percentage, and the risk is per 1,000 runs.
+            let loss_rate = loss as f64 / 100.0;
+            1_000.0 * solo_attack_probability(loss_rate, copies, length)
+        }
+    })
+}
