@@ -1,8 +1,10 @@
 //! What the reader can make the traitors say, and whom the reader can play.
 
+use hb_lab_views::{Frame, Placement};
 use hb_sim::offer::change;
 use hb_sim::{ActionTarget, Offer, Run, cast};
 
+use super::Generals;
 use super::params::{
     B, C, General, ORDER, P, Params, Strategy, TRAITORS, Traitors, name, strategy_key,
 };
@@ -20,7 +22,7 @@ pub(super) fn node_of(general: General) -> u16 {
 }
 
 /// Returns the general with a node number.
-pub(super) fn general_of(node: u16) -> General {
+fn general_of(node: u16) -> General {
     cast(node.saturating_sub(1))
 }
 
@@ -40,6 +42,22 @@ pub(super) fn of(run: &Run, selection: ActionTarget) -> Vec<Offer> {
         ActionTarget::Node(node) => for_general(run, general_of(node)),
         _ => Vec::new(),
     }
+}
+
+/// Switches a traitor's message between the truth and a lie, and shows the result. The workbench
+/// opens a menu instead. In a lesson's step with no controls, this would give away the prediction.
+pub(super) fn flip(frame: &Frame<'_, Generals>, target: ActionTarget) -> Option<Offer> {
+    let is_allowed = match frame.placement {
+        Placement::Figure => true,
+        Placement::Lesson => !frame.controls.is_empty(),
+        Placement::Workbench | Placement::Still => false,
+    };
+    let ActionTarget::Link(from, to) = target else { return None };
+    let key = strategy_key(general_of(from), general_of(to))?;
+
+    let is_truthful = frame.run.config.get(key) == Strategy::Truth;
+    let strategy = if is_truthful { Strategy::Opposite } else { Strategy::Truth };
+    is_allowed.then(|| Offer::show(key.id(), "Flip the message", frame.run.with(key, strategy)))
 }
 
 /// Offers what a traitor says, or what a loyal general hears from the traitors.
@@ -79,16 +97,35 @@ fn strategies(run: &Run, traitor: General, listeners: &[General], audience: &str
 
 #[cfg(test)]
 mod tests {
+    use hb_lab_views::Context;
+    use hb_sim::offer::Effect;
+
     use super::*;
-    use crate::byzantine_generals::Generals;
 
     hb_test_support::lab_helpers!(Generals);
 
     #[test]
     fn a_lie_can_become_silence_or_the_truth() {
-        let offers = of(&parse_run("scenario=three"), ActionTarget::Link(3, 2));
-        let labels = Vec::from_iter(offers.into_iter().map(|offer| offer.label));
+        let labels =
+            hb_test_support::labels(&parse_run("scenario=three"), ActionTarget::Link(3, 2));
         assert_eq!(labels, ["B says nothing to A", "B tells the truth to A"]);
+    }
+
+    #[test]
+    fn a_lie_flips_in_a_figure_or_a_step_with_controls() {
+        let mut context = Context::simulate(&parse_run("scenario=three"));
+        let mut flip_in = |placement, control: Option<&str>| {
+            context.placement = placement;
+            context.controls = Vec::from_iter(control.map(str::to_owned));
+            flip(&context.frame().unwrap(), ActionTarget::Link(3, 2)).map(|offer| offer.effect)
+        };
+        assert!(flip_in(Placement::Workbench, None).is_none());
+        assert!(flip_in(Placement::Lesson, None).is_none());
+        assert!(flip_in(Placement::Lesson, Some("b-a")).is_some());
+
+        let Some(Effect::Show(run)) = flip_in(Placement::Figure, None) else { panic!("no flip") };
+        assert_eq!(Params::from_config(&run.config).strategy(B, general_of(2)), Strategy::Truth);
+        assert_eq!(run.cursor, hb_sim::Micros::END);
     }
 
     #[test]

@@ -1,1 +1,19 @@
-//! The lab’s views.
+//! The lab's views: its scene, and two runs that Lieutenant A can't tell apart.
+
+use hb_lab_views::{View, Views};
+
+use super::scene::{self, twins};
+use super::{Generals, offers};
+
+/// Returns the lab's views.
+pub fn views() -> Views {
+    Views::new([
+        View::scene("Generals", scene::draw, scene::stats)
+            .with_hint("Select a traitor’s message to change it.")
+            .with_shortcut("Flip the message from", offers::flip),
+        View::picture("indistinguishable-runs", "Who is lying?", |frame, canvas| {
+            twins::draw(frame.history, frame.at, canvas)
+        })
+        .with_summary::<Generals>(|frame| Some(twins::describe(&frame.world()))),
+    ])
+}

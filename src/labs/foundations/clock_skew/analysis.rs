@@ -11,9 +11,7 @@ use super::params;
 use super::world::ClockSkew;
 use hb_sim::{History, Micros, Run};
 
-pub use super::clock_error::{
-    ErrorCurve, ErrorPoint, SkewSummary, clock_error, largest_error, skew_summary,
-};
+pub use super::clock_error::{ErrorCurve, ErrorPoint, clock_error, largest_error};
 
 /// Two entries whose log order contradicts true time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

@@ -30,9 +30,14 @@ pub struct ErrorPoint {
 
 /// Returns each machine's error curve over the whole run.
 pub fn clock_error(history: &History<ClockSkew>) -> Vec<ErrorCurve> {
+    clock_error_until(history, history.end())
+}
+
+/// Returns each machine's error curve from the start of the run to `end`.
+pub(super) fn clock_error_until(history: &History<ClockSkew>, end: Micros) -> Vec<ErrorCurve> {
     let curve = |machine: &Machine| {
-        let segments = segments(machine, history, [Micros::ZERO, history.end()]);
-        let ends = segments.iter().skip(1).map(|segment| segment.at).chain([history.end()]);
+        let segments = segments(machine, history, [Micros::ZERO, end]);
+        let ends = segments.iter().skip(1).map(|segment| segment.at).chain([end]);
         let points =
             segments.iter().zip(ends).flat_map(|(segment, until)| segment.points(until)).collect();
         ErrorCurve { machine: machine.number, points }
@@ -43,11 +48,11 @@ pub fn clock_error(history: &History<ClockSkew>) -> Vec<ErrorCurve> {
 /// Skew between the clocks and their error against true time, in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SkewSummary {
-    /// The maximum skew between any two clocks during the run.
+    /// The maximum skew between any two clocks at any time.
     pub max_skew: i64,
-    /// The maximum skew between any two clocks at the end of the run.
+    /// The maximum skew between any two clocks at the end of the curves.
     pub final_skew: i64,
-    /// The maximum absolute clock error at the end of the run.
+    /// The maximum absolute clock error at the end of the curves.
     pub final_error: i64,
 }
 

@@ -5,6 +5,7 @@
 //! with the ground truth, and `scene` draws it.
 
 pub mod analysis;
+mod charts;
 mod clock_error;
 mod clock_sync;
 mod declaration;
@@ -24,6 +25,7 @@ pub mod params;
 mod random_tests;
 pub mod scene;
 mod scheduled;
+mod tables;
 #[cfg(test)]
 mod tests;
 mod views;

@@ -55,12 +55,9 @@ mod tests {
 
     /// Accepts Server B's offers at the end of the first scenario, and counts the lost writes.
     fn lost_after(labels: &[&str]) -> i64 {
-        let mut run = parse_run("scenario=fast-clock");
+        let mut run = parse_run("scenario=fast-clock;at=end");
         for label in labels {
-            let history = (run.lab.engine.history)(&run);
-            let offers = history.offers(&run, history.end(), ActionTarget::Node(SERVER_B.into()));
-            let offer = offers.iter().find(|offer| offer.label.starts_with(label)).unwrap();
-            run.add_action(offer.action(history.end().next()).unwrap());
+            run = hb_test_support::accept(&run, ActionTarget::Node(SERVER_B.into()), label);
         }
         run.lab.engine.metric(&run, "lost-updates").unwrap()
     }
@@ -68,7 +65,10 @@ mod tests {
     #[test]
     fn a_clock_that_is_set_back_loses_writes_until_it_syncs() {
         assert_eq!(lost_after(&["Ben writes"]), 1);
-        assert_eq!(lost_after(&["Set the clock back", "Ben writes"]), 2);
-        assert_eq!(lost_after(&["Set the clock back", "Sync", "Ben writes"]), 1);
+        assert_eq!(lost_after(&["Set the clock back 100 ms", "Ben writes"]), 2);
+        assert_eq!(
+            lost_after(&["Set the clock back 100 ms", "Sync the clock with NTP", "Ben writes"]),
+            1
+        );
     }
 }

@@ -197,7 +197,8 @@ mod tests {
         for offset in -100..=100 {
             let link = format!("scenario=two-writes;offset={offset}ms");
             let expected = if offset >= 40 { Verdict::Lost } else { Verdict::Wins };
-            assert_eq!(Outcome::at(&simulate(&link), Micros::END).verdict(), Some(expected));
+            let history = simulate(&link);
+            assert_eq!(Outcome::at(&history, history.end()).verdict(), Some(expected));
             assert_eq!(violations(&link).is_empty(), expected == Verdict::Wins);
         }
     }

@@ -9,6 +9,7 @@
 //! under a new generation number, with a fresh list. Every message carries its sender's own entry.
 //! And a dead member's gossip is ignored, while its pings get an ack that tells it to leave.
 
+mod charts;
 mod declaration;
 mod explanation;
 mod focus;

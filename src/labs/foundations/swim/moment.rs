@@ -20,9 +20,8 @@ pub(super) struct Moment {
 }
 
 impl Moment {
-    /// Reads the run as of `at`.
-    pub fn new(history: &History<Cluster<Swim>>, at: Micros) -> Self {
-        let now = at.min(history.end());
+    /// Reads the run as of `now`.
+    pub fn new(history: &History<Cluster<Swim>>, now: Micros) -> Self {
         let world = history.world_at(now);
         let mut focus = Focus::read(history, now);
         let split = observer::split(&world).map(<[NodeId; 2]>::from);

@@ -36,8 +36,7 @@ mod tests {
 
     #[test]
     fn a_small_group_offers_a_member_that_exists() {
-        let offers = of(&parse_run("members=3;do="), ActionTarget::World);
-        let labels = Vec::from_iter(offers.into_iter().map(|offer| offer.label));
+        let labels = hb_test_support::labels(&parse_run("members=3;do="), ActionTarget::World);
         assert_eq!(labels, ["Crash C", "Restart C", "Split the network", "Heal the network"]);
     }
 }

@@ -1,1 +1,21 @@
-//! The lab’s views.
+//! The lab's views: its scene, every member's list, and the timeline.
+
+use hb_lab_views::{RelatedLab, View, Views};
+
+use super::{Swim, charts, scene};
+
+const GOSSIP_LAB: RelatedLab = RelatedLab {
+    lead: "To see how gossip scales to thousands of nodes, open",
+    id: "gossip",
+    title: "Gossip protocols",
+};
+
+/// Returns the lab's views.
+pub fn views() -> Views {
+    let views = Views::for_protocol::<Swim>([
+        View::scene("Probes", scene::draw, scene::stats),
+        View::picture("lists", "Member lists", charts::member_lists)
+            .with_hint("Each row is one member’s list. Select a row to act on that member."),
+    ]);
+    Views { related: Some(GOSSIP_LAB), ..views }
+}

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use hb_sim::protocol::{Cluster, Envelope, EventKind, NodeId};
+use hb_sim::protocol::{Cluster, Envelope, EventKind, NodeId, Transit};
 use hb_sim::{History, Micros};
 
 use super::analysis;
@@ -11,16 +11,12 @@ use super::protocol::{A, B, General, Generals, Message};
 /// How far across the valley a messenger gets before being captured.
 pub(super) const CAPTURE_POINT: f64 = 0.5;
 
-/// What has become of one messenger.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum Fate {
-    /// Still on the way, as the message with this ID, and this share of the way across.
-    Crossing {
-        id: u32,
-        progress: f64,
-    },
-    Arrived,
-    Captured,
+/// One copy of a message.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Messenger {
+    /// The ID of its envelope.
+    pub id: u32,
+    pub transit: Transit,
 }
 
 /// A message, and the messengers who carry its copies.
@@ -29,7 +25,7 @@ pub(super) struct Dispatch {
     pub from: NodeId,
     pub message: Message,
     /// The messengers in the order that they left. It's empty until the message is sent.
-    pub messengers: Vec<Fate>,
+    pub messengers: Vec<Messenger>,
 }
 
 impl Dispatch {
@@ -45,12 +41,12 @@ impl Dispatch {
         number
     }
 
-    /// Returns the fate of the messenger who has done best, or `None` if none has left.
-    pub fn fate(&self) -> Option<Fate> {
-        self.messengers.iter().copied().min_by_key(|fate| match fate {
-            Fate::Arrived => 0,
-            Fate::Crossing { .. } => 1,
-            Fate::Captured => 2,
+    /// Returns the messenger who has done best, or `None` if none has left.
+    pub fn best_messenger(&self) -> Option<Messenger> {
+        self.messengers.iter().copied().min_by_key(|messenger| match messenger.transit {
+            Transit::Arrived => 0,
+            Transit::InFlight(_) => 1,
+            Transit::Lost => 2,
         })
     }
 }
@@ -76,33 +72,30 @@ pub(super) struct Moment {
 impl Moment {
     /// Reads the run as of `at`.
     pub fn at(history: &History<Cluster<Generals>>, at: Micros) -> Self {
-        let at = at.min(history.end());
         let world = history.world_at(at);
 
         // Envelopes are numbered in the order that they were sent.
-        let mut messengers: BTreeMap<u32, (&Envelope<Generals>, Fate)> = BTreeMap::new();
+        let mut messengers: BTreeMap<u32, (&Envelope<Generals>, Transit)> = BTreeMap::new();
         for entry in history.entries_until(at) {
-            let (envelope, fate) = match &entry.event.kind {
-                EventKind::Received(envelope) => (envelope, Fate::Arrived),
-                EventKind::Lost(envelope, _) => (envelope, Fate::Captured),
+            let (envelope, transit) = match &entry.event.kind {
+                EventKind::Received(envelope) => (envelope, Transit::Arrived),
+                EventKind::Lost(envelope, _) => (envelope, Transit::Lost),
                 _ => continue,
             };
-            messengers.insert(envelope.id, (envelope, fate));
+            messengers.insert(envelope.id, (envelope, transit));
         }
         for (due, envelope) in world.in_flight() {
             let reach = if envelope.lost.is_some() { CAPTURE_POINT } else { 1.0 };
-            let fate = Fate::Crossing {
-                id: envelope.id,
-                progress: reach * at.progress(envelope.sent, due),
-            };
-            messengers.insert(envelope.id, (envelope, fate));
+            let transit = Transit::InFlight(reach * at.progress(envelope.sent, due));
+            messengers.insert(envelope.id, (envelope, transit));
         }
 
         let mut dispatches: Vec<Dispatch> = Vec::new();
-        for (&Envelope { from, message, .. }, fate) in messengers.into_values() {
+        for (&Envelope { id, from, message, .. }, transit) in messengers.into_values() {
+            let messenger = Messenger { id, transit };
             match dispatches.iter_mut().find(|sent| sent.from == from && sent.message == message) {
-                Some(dispatch) => dispatch.messengers.push(fate),
-                None => dispatches.push(Dispatch { from, message, messengers: vec![fate] }),
+                Some(dispatch) => dispatch.messengers.push(messenger),
+                None => dispatches.push(Dispatch { from, message, messengers: vec![messenger] }),
             }
         }
         Self { world, dispatches }
@@ -126,12 +119,15 @@ impl Moment {
     }
 
     /// Iterates over every messenger sent so far.
-    pub fn messengers(&self) -> impl Iterator<Item = Fate> {
-        self.dispatches.iter().flat_map(|dispatch| dispatch.messengers.iter().copied())
+    pub fn messengers(&self) -> impl Iterator<Item = Transit> {
+        self.dispatches
+            .iter()
+            .flat_map(|dispatch| &dispatch.messengers)
+            .map(|messenger| messenger.transit)
     }
 
     /// Returns how many messengers have been captured.
     pub fn captured(&self) -> usize {
-        self.messengers().filter(|fate| *fate == Fate::Captured).count()
+        self.messengers().filter(|transit| *transit == Transit::Lost).count()
     }
 }

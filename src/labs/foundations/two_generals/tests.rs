@@ -4,8 +4,8 @@ use super::analysis::Attackers;
 use super::protocol::{A, B};
 use super::{Generals, Metric};
 use hb_sim::ActionTarget;
-use hb_sim::offer::Effect;
 use hb_sim::protocol::{Cluster, NodeId};
+use hb_test_support::{accept, labels};
 
 hb_test_support::lab_helpers!(Cluster<Generals>);
 
@@ -54,28 +54,19 @@ fn a_level_that_arrives_after_the_decision_does_not_count() {
     assert_eq!(simulate(link).last().states().last().unwrap().level, 0);
 }
 
-/// Returns the offer with this label at the link's cursor.
-fn offer(link: &str, selection: ActionTarget, label: &str) -> Option<Effect> {
-    let run = parse_run(link);
-    let offers = hb_sim::DynHistory::offers(&simulate(link), &run, run.cursor, selection);
-    offers.into_iter().find(|offer| offer.label == label).map(|offer| offer.effect)
-}
-
 #[test]
 fn the_enemy_can_capture_a_messenger_or_close_the_road() {
-    let open = "scenario=all-arrive;at=5ms";
-    assert!(offer(open, ActionTarget::Message(1), "Capture").is_some());
-    assert!(offer(open, ActionTarget::Node(B), "Capture all from B").is_some());
-    assert!(offer(open, ActionTarget::Node(B), "Reopen the road").is_none());
+    let open = parse_run("scenario=all-arrive;at=5ms");
+    assert_eq!(labels(&open, ActionTarget::Message(1))[0], "Capture");
+    assert_eq!(labels(&open, ActionTarget::Node(B)), ["Capture all from B"]);
 
-    let closed = format!("{open};do=1ms:cut:n2-n1");
-    assert!(offer(&closed, ActionTarget::Link(A, B), "Reopen the road").is_some());
+    let closed = parse_run("scenario=all-arrive;at=5ms;do=1ms:cut:n2-n1");
+    assert_eq!(labels(&closed, ActionTarget::Link(A, B)).last().unwrap(), "Reopen the road");
 }
 
 #[test]
 fn a_finished_run_offers_to_lose_its_last_message() {
-    let label = "Replay with the last message lost";
-    let effect = offer("scenario=all-arrive;at=end", ActionTarget::World, label);
-    let Some(Effect::Rerun(run)) = effect else { panic!("{effect:?}") };
+    let finished = parse_run("scenario=all-arrive;at=end");
+    let run = accept(&finished, ActionTarget::World, "Replay with the last message lost");
     assert!(run.same_history(&parse_run("scenario=last-messenger")));
 }

@@ -30,7 +30,6 @@ const SMALL_TEXT: f64 = 12.0;
 
 /// Draws the messages sent by `at`, and the decisions made.
 pub fn draw(history: &History<Generals>, at: Micros, canvas: Canvas) -> Scene {
-    let at = at.min(history.end());
     let world = history.world_at(at);
     let params = &world.execution().params;
     let layout = Layout::new(canvas, params);
@@ -54,7 +53,7 @@ pub fn draw(history: &History<Generals>, at: Micros, canvas: Canvas) -> Scene {
 
 /// Counts the messages and the loyal lieutenants' decisions as of `at`.
 pub fn stats(history: &History<Generals>, at: Micros) -> Vec<Stat> {
-    let world = history.world_at(at.min(history.end()));
+    let world = history.world_at(at);
     let broadcasts = world.execution().broadcasts.iter().take(world.broadcasts_sent());
     let messages: usize = broadcasts.map(|broadcast| broadcast.messages.len()).sum();
     let decided = world.loyal_decisions().count();

@@ -8,7 +8,8 @@ use crate::byzantine_generals::LAB;
 hb_test_support::lab_helpers!(Generals);
 
 fn final_text(link: &str, key: &str) -> String {
-    draw(&simulate(link), Micros::END, Canvas::Wide).text_of(key).unwrap()
+    let history = simulate(link);
+    draw(&history, history.end(), Canvas::Wide).text_of(key).unwrap()
 }
 
 #[test]

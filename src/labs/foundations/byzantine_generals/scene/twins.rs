@@ -14,7 +14,7 @@ const TITLES: [&str; 2] = ["Run 1: traitor B", "Run 2: traitor P"];
 
 /// Draws the run and its twin as of `at`.
 pub fn draw(history: &History<Generals>, at: Micros, canvas: Canvas) -> Scene {
-    let world = history.world_at(at.min(history.end()));
+    let world = history.world_at(at);
     let bounds = canvas.bounds();
     let mut scene = Scene::new(canvas, describe(&world));
     let Some(runs) = twin_runs(&world) else {

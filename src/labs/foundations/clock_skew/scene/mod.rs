@@ -4,6 +4,7 @@
 //! end up with.
 
 mod database;
+mod handles;
 mod layout;
 mod mechanism;
 mod stats;
@@ -12,9 +13,10 @@ mod tests;
 mod timeline;
 mod wording;
 
-use hb_diagram::scene::{Canvas, Rect, Scene, Tone};
+use hb_diagram::scene::{Canvas, Scene, Tone};
 use hb_sim::{History, Micros};
 
+pub(super) use self::handles::handles;
 use self::layout::{Layout, Side};
 pub use self::stats::stats;
 use super::ClockSkew;
@@ -26,20 +28,9 @@ pub fn draw(history: &History<ClockSkew>, at: Micros, canvas: Canvas) -> Scene {
     Moment::at(history, at).draw(canvas)
 }
 
-/// Where the reader can drag a server's clock.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct DraggableClock {
-    /// The bounds of the clock's ruler.
-    pub ruler: Rect,
-    /// Whether that is the upper ruler.
-    pub is_on_top: bool,
-    /// The scale of the ruler, in canvas units per microsecond.
-    pub units_per_micro: f64,
-}
-
 impl Moment {
     /// Draws the two writes and the database.
-    pub fn draw(&self, canvas: Canvas) -> Scene {
+    fn draw(&self, canvas: Canvas) -> Scene {
         let mut painter = Painter {
             scene: Scene::new(canvas, wording::description(self)),
             layout: self.layout(canvas),
@@ -61,17 +52,6 @@ impl Moment {
             painter.ruler(side);
         }
         painter.scene
-    }
-
-    /// Returns a machine's clock, if it has either timeline.
-    pub fn draggable_clock(&self, machine: u8, canvas: Canvas) -> Option<DraggableClock> {
-        let side = Side::BOTH.into_iter().find(|side| self.lane(*side).machine == machine)?;
-        let layout = self.layout(canvas);
-        Some(DraggableClock {
-            ruler: layout.ruler(side),
-            is_on_top: side == Side::Earlier,
-            units_per_micro: layout.units_per_micro(),
-        })
     }
 
     /// Formats the time between the two writes, once both have started.
@@ -96,7 +76,7 @@ struct Painter<'a> {
 }
 
 /// Returns the color of a server, its user, and their writes.
-const fn tone_of(machine: u8) -> Tone {
+pub(super) const fn tone_of(machine: u8) -> Tone {
     match machine {
         SERVER_A => Tone::Blue,
         SERVER_B => Tone::Purple,

@@ -163,15 +163,6 @@ fn a_phone_shows_the_rule_and_both_timestamps() {
 }
 
 #[test]
-fn a_clock_can_be_dragged_on_either_timeline() {
-    let history = simulate("scenario=fast-clock;do=90ms:write:n1,130ms:write:n2");
-    let moment = Moment::at(&history, history.end());
-    let [lower, upper] = [SERVER_A, SERVER_B]
-        .map(|machine| moment.draggable_clock(machine, Canvas::Wide).unwrap().ruler);
-    assert!(upper.bottom < lower.top);
-}
-
-#[test]
 fn only_the_adjustments_near_the_writes_are_read() {
     let history = simulate("scenario=fast-clock;sync=100ms;do=9s:write:n2,9040ms:write:n1");
     let lane = Moment::at(&history, history.end()).earlier;

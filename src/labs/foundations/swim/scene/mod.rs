@@ -28,7 +28,7 @@ const ACK: Tone = Tone::Green;
 /// The color of piggybacked updates.
 const GOSSIP: Tone = Tone::Purple;
 /// The color of suspicions and their timers.
-const SUSPICION: Tone = Tone::Gold;
+pub(super) const SUSPICION: Tone = Tone::Gold;
 
 /// The distance from a member's name to its suspicion timer.
 const TIMER_OFFSET: f64 = 20.0;

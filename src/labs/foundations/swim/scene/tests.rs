@@ -8,7 +8,8 @@ use crate::swim::{LAB, observer};
 hb_test_support::lab_helpers!(Cluster<Swim>);
 
 fn text(link: &str, key: &str) -> Option<String> {
-    draw(&simulate(link), parse_run(link).cursor, Canvas::Wide).text_of(key)
+    let history = simulate(link);
+    draw(&history, parse_run(link).cursor.min(history.end()), Canvas::Wide).text_of(key)
 }
 
 #[test]
@@ -115,7 +116,7 @@ fn a_split_shows_the_probe_that_divided_its_pair() {
         "indirect-probes=0;suspicion=0ms;retransmits=2;delay=100ms;do=1ms:cut:n1-n4,\
          11714290us:partition-out:n1.n5,13442858us:rejoin:n2.n4,13628574us:partition-out:n2.n6",
     );
-    let moment = Moment::new(&history, Micros::END);
+    let moment = Moment::new(&history, history.end());
 
     assert_eq!(observer::split(&moment.world), Some((1, 2)));
     assert_eq!((moment.prober, moment.target), (2, 1));
@@ -125,7 +126,7 @@ fn a_split_shows_the_probe_that_divided_its_pair() {
 fn an_eviction_shows_the_probe_that_its_victim_heard_of() {
     // D gives up on A first, but nobody believes it.
     let history = simulate("scenario=bad-link;do=1ms:cut:n1-n4,8s:pause:n1,14s:resume:n1");
-    let moment = Moment::new(&history, Micros::END);
+    let moment = Moment::new(&history, history.end());
 
     assert!(moment.target == 1 && moment.has_left(1));
     assert!(moment.focus.failure().unwrap().at > Micros::from_secs(8));

@@ -2,10 +2,11 @@
 
 use hb_diagram::scene::{Actor, Align, Dot, Icon, Label, Link, Rect, Route, Scene, Target, Tone};
 use hb_sim::ActionTarget;
+use hb_sim::protocol::Transit;
 
 use super::layout::Layout;
 use super::{tone_of, wording};
-use crate::two_generals::moment::{CAPTURE_POINT, Dispatch, Fate, Moment};
+use crate::two_generals::moment::{CAPTURE_POINT, Dispatch, Messenger, Moment};
 use crate::two_generals::protocol::{A, B};
 
 /// The most messages that fit between the camps.
@@ -64,7 +65,9 @@ fn round_rows(moment: &Moment) -> Vec<Row> {
     let newest_first =
         |from| moment.dispatches.iter().rev().filter(move |dispatch| dispatch.from == from);
     let delivered = [A, B].map(|from| {
-        newest_first(from).skip(1).find(|dispatch| dispatch.fate() == Some(Fate::Arrived))
+        newest_first(from).skip(1).find(|dispatch| {
+            dispatch.best_messenger().is_some_and(|best| best.transit == Transit::Arrived)
+        })
     });
     let latest = [A, B].map(|from| newest_first(from).next());
 
@@ -76,16 +79,16 @@ fn round_rows(moment: &Moment) -> Vec<Row> {
 fn message(scene: &mut Scene, layout: Layout, dispatch: &Dispatch, lane: usize, row_count: usize) {
     let key = format!("message/{}/{}", dispatch.number(), dispatch.from);
     let tone = tone_of(dispatch.from);
-    let (lane_count, fates) = match row_count {
+    let (lane_count, messengers) = match row_count {
         1 => (dispatch.messengers.len(), dispatch.messengers.clone()),
-        count => (count, Vec::from_iter(dispatch.fate())),
+        count => (count, Vec::from_iter(dispatch.best_messenger())),
     };
     let route = |copy| layout.crossing(dispatch.from, lane + copy, lane_count.max(1));
     scene.add_target(Target::link(A, B, "Road between A and B", route(0)));
 
     let text = wording::message(dispatch.message, dispatch.messengers.len());
     let anchor = route(0).point_at(0.5).offset(0.0, -layout.canvas.pick(16.0, 22.0));
-    let label = if fates.is_empty() {
+    let label = if messengers.is_empty() {
         scene.add(format!("{key}/planned"), Link::idle(route(0)));
         Label::note(text, anchor)
     } else {
@@ -93,19 +96,25 @@ fn message(scene: &mut Scene, layout: Layout, dispatch: &Dispatch, lane: usize, 
     };
     scene.add(&key, label.size(layout.canvas.pick(13.0, 15.0)));
 
-    for (copy, fate) in fates.into_iter().enumerate() {
+    for (copy, carrier) in messengers.into_iter().enumerate() {
         let key = format!("{key}/{copy}");
-        messenger(scene, &key, route(copy), fate, tone);
+        messenger(scene, &key, route(copy), carrier, tone);
         if lane_count <= MAX_ENVELOPES {
-            envelope(scene, &key, layout, route(copy), fate, tone);
+            envelope(scene, &key, layout, route(copy), carrier.transit, tone);
         }
     }
 }
 
 /// Draws how far a messenger has come.
-fn messenger(scene: &mut Scene, key: &str, route: Route, fate: Fate, tone: Tone) {
-    match fate {
-        Fate::Crossing { id, progress } => {
+fn messenger(
+    scene: &mut Scene,
+    key: &str,
+    route: Route,
+    Messenger { id, transit }: Messenger,
+    tone: Tone,
+) {
+    match transit {
+        Transit::InFlight(progress) => {
             scene.add(format!("{key}/way"), Link::idle(route));
             scene.add(key, Dot::new(route.point_at(progress), 6.0, tone).moving());
 
@@ -113,23 +122,30 @@ fn messenger(scene: &mut Scene, key: &str, route: Route, fate: Fate, tone: Tone)
             let name = format!("Messenger {id}");
             scene.add_target(Target::area(ActionTarget::Message(id), name, bounds));
         }
-        Fate::Arrived => scene.add(format!("{key}/arrow"), Link::arrow(route, tone)),
-        Fate::Captured => scene.add(format!("{key}/lost"), Link::lost(route.until(CAPTURE_POINT))),
+        Transit::Arrived => scene.add(format!("{key}/arrow"), Link::arrow(route, tone)),
+        Transit::Lost => scene.add(format!("{key}/lost"), Link::lost(route.until(CAPTURE_POINT))),
     }
 }
 
 /// Draws the envelope of a message that has arrived or been captured.
-fn envelope(scene: &mut Scene, key: &str, layout: Layout, route: Route, fate: Fate, tone: Tone) {
+fn envelope(
+    scene: &mut Scene,
+    key: &str,
+    layout: Layout,
+    route: Route,
+    transit: Transit,
+    tone: Tone,
+) {
     let height = layout.canvas.pick(14.0, 20.0);
     let bounds = Rect::around(route.point_at(CAPTURE_POINT), 1.5 * height, height);
-    let tone = match fate {
-        Fate::Crossing { .. } => return,
-        Fate::Arrived => tone,
-        Fate::Captured => Tone::Red,
+    let tone = match transit {
+        Transit::InFlight(_) => return,
+        Transit::Arrived => tone,
+        Transit::Lost => Tone::Red,
     };
     scene.add(format!("{key}/envelope"), Actor::new(ENVELOPE, bounds, tone));
 
-    if fate == Fate::Captured {
+    if transit == Transit::Lost {
         // The label goes on the side that the messenger never reached.
         let (anchor, align) = if route.point_at(0.0).x < bounds.left {
             (bounds.right_center().offset(5.0, 0.0), Align::Start)

@@ -8,7 +8,8 @@ use crate::two_generals::LAB;
 hb_test_support::lab_helpers!(Cluster<Generals>);
 
 fn final_scene(link: &str) -> Scene {
-    draw(&simulate(link), Micros::END, Canvas::Wide)
+    let history = simulate(link);
+    draw(&history, history.end(), Canvas::Wide)
 }
 
 #[test]
@@ -96,5 +97,5 @@ fn a_message_is_selectable_only_in_flight() {
         scene.targets().iter().any(|target| target.subject == hb_sim::ActionTarget::Message(1))
     };
     assert!(is_selectable(Micros::from_millis(5)));
-    assert!(!is_selectable(Micros::END));
+    assert!(!is_selectable(history.end()));
 }

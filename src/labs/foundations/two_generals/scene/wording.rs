@@ -1,9 +1,9 @@
 //! The scene's text.
 
 use hb_diagram::scene::Canvas;
-use hb_sim::protocol::NodeId;
+use hb_sim::protocol::{NodeId, Transit};
 
-use crate::two_generals::moment::{Fate, Moment, Stance};
+use crate::two_generals::moment::{Moment, Stance};
 use crate::two_generals::narration::describe_knowledge;
 use crate::two_generals::protocol::{General, Generals, Message};
 
@@ -55,7 +55,7 @@ pub(super) const fn stance(stance: Stance) -> &'static str {
 
 /// Returns the scene's text equivalent.
 pub(super) fn description(headline: String, moment: &Moment) -> String {
-    let arrived = moment.messengers().filter(|fate| *fate == Fate::Arrived).count();
+    let arrived = moment.messengers().filter(|transit| *transit == Transit::Arrived).count();
     let details = format!(
         "Generals A and B are camped on two hills, with the enemy between them. \
          Of the messengers so far, {arrived} arrived and the enemy captured {}.",
