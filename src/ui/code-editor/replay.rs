@@ -2,14 +2,17 @@
 
 use std::sync::Arc;
 
-use hb_components::diagrams::space_time::{Arrow, Diagram, Lane, Mark, SpaceTime, Span, SpanKind};
+use hb_components::diagrams::scene::SceneView;
 use hb_components::player::announcer::Announcer;
 use hb_components::player::playback::{Playback, Speed};
 use hb_components::player::playback_driver;
 use hb_components::player::player_bar::PlayerBar;
-use hb_components::reactive::shared::Shared;
+use hb_diagram::scene::Tone;
 use hb_exercises::{Counterexample, Event, EventKind, Loss, Recording};
-use hb_sim::{Config, EventClass, Importance, Lab, Micros, NoMetrics, Queue, Run, World, cast};
+use hb_lab_views::space_time::{
+    self, Arrow, Diagram, Ending, Lane, Marker, OutageKind, Position, Zoom,
+};
+use hb_sim::{Config, EventClass, Importance, Lab, Micros, NoMetrics, Queue, Run, World};
 use leptos::prelude::*;
 use serde::{Deserialize, Serialize};
 
@@ -21,10 +24,8 @@ const MAX_LABELED: usize = 30;
 /// empty for all events.
 const LOGS_ONLY: &str = "logs";
 
-/// The fraction of the way that a message travels if the network drops it.
-const DROPPED_PROGRESS: f64 = 0.5;
-/// The fraction of the way that a message travels if a partition or a crash stops it.
-const BLOCKED_PROGRESS: f64 = 0.86;
+/// The diagram starts with the whole run, because a failure's cause can be anywhere in it.
+const INITIAL_ZOOM: Zoom = Zoom::WholeRun;
 
 static LAB: Lab = Lab::new::<Replay>("failing-run", "Failing run", "");
 
@@ -109,22 +110,39 @@ pub fn view(counterexample: &Counterexample) -> AnyView {
     playback.seek_to_end();
     playback_driver::drive(playback);
 
-    let contents = Shared::new(diagram(recording, &events));
-    let label = format!(
-        "Space-time diagram of {}. The list of events describes it.",
-        recording.lanes.join(", ")
-    );
+    let diagram = diagram(recording, &events);
+    let zoom = RwSignal::new(INITIAL_ZOOM);
+    let draw = Callback::new(move |canvas| diagram.draw(playback.at(), zoom.get(), canvas));
     view! {
         <div class="code-replay">
             <div class="lab-stage lab-view">
-                <SpaceTime playback diagram=Memo::new(move |_| contents.clone()) label zoom=1 />
+                <SceneView draw />
             </div>
             <PlayerBar playback />
+            {zoom_menu(zoom)}
             {event_list(playback, recording, &events, steps)}
             <Announcer playback />
         </div>
     }
     .into_any()
+}
+
+fn zoom_menu(zoom: RwSignal<Zoom>) -> impl IntoView {
+    let on_change = move |event: leptos::ev::Event| {
+        if let Ok(position) = event_target_value(&event).parse() {
+            zoom.set(INITIAL_ZOOM.menu_item(position));
+        }
+    };
+    let item =
+        |(position, label): (usize, String)| view! { <option value=position>{label}</option> };
+
+    view! {
+        <label class="code-filter">
+            "Zoom" <select data-set="zoom" on:change=on_change>
+                {INITIAL_ZOOM.menu_labels().into_iter().enumerate().map(item).collect_view()}
+            </select>
+        </label>
+    }
 }
 
 /// The events that the list shows.
@@ -233,73 +251,47 @@ fn event_list(
 
 /// Builds the space-time diagram of `events`.
 fn diagram(recording: &Recording, events: &[&Event]) -> Diagram {
-    let lane = |(index, name): (usize, &String)| Lane {
-        name: name.clone(),
-        color: cast(index),
-        ..Lane::default()
-    };
     let mut diagram = Diagram {
-        lanes: recording.lanes.iter().enumerate().map(lane).collect(),
+        legend: Diagram::MESSAGE_LEGEND,
+        lanes: recording.lanes.iter().map(|name| Lane::new(name, Tone::Ink)).collect(),
+        arrows: events.iter().filter_map(|event| arrow(recording, event)).collect(),
+        end: events.last().map_or(Micros::ZERO, |event| event.at),
         ..Diagram::default()
     };
 
-    for (index, event) in events.iter().enumerate() {
-        update_spans(&mut diagram.lanes[event.lane].spans, event);
-        diagram.arrows.extend(arrow(recording, event));
-
-        if has_mark(&event.kind) {
-            diagram.marks.push(Mark {
-                lane: event.lane,
-                at: event.at,
-                until: event.at,
-                note: recording.label(event, events.len() <= MAX_LABELED),
-                is_local: !matches!(event.kind, EventKind::Received(_)),
-                event_index: Some(index),
-                ..Mark::default()
-            });
+    for event in events {
+        let Event { lane, at, .. } = **event;
+        let marked = |marker| {
+            let label = recording.label(event, events.len() <= MAX_LABELED);
+            space_time::Event::new(Position { lane, at }, marker, label)
+        };
+        match event.kind {
+            EventKind::Crashed => diagram.start_outage(OutageKind::Down(lane), at),
+            EventKind::Restarted => diagram.end_outage(OutageKind::Down(lane), at),
+            EventKind::CutOff => diagram.start_outage(OutageKind::CutOff(lane), at),
+            EventKind::Reconnected => diagram.end_outage(OutageKind::CutOff(lane), at),
+            EventKind::Lost(..) | EventKind::Wrote(_) => {}
+            EventKind::Received(_) => diagram.events.push(marked(Marker::Receipt)),
+            _ => diagram.events.push(marked(Marker::Action)),
         }
     }
     diagram
 }
 
-/// Starts a span at a crash or a partition, and ends it at the recovery.
-fn update_spans(spans: &mut Vec<Span>, event: &Event) {
-    let kind = match event.kind {
-        EventKind::Crashed | EventKind::Restarted => SpanKind::Down,
-        EventKind::CutOff | EventKind::Reconnected => SpanKind::Isolated,
-        _ => return,
-    };
-
-    let is_open = |span: &Span| span.kind == kind && span.to == Micros::END;
-    if matches!(event.kind, EventKind::Crashed | EventKind::CutOff) {
-        spans.push(Span { from: event.at, to: Micros::END, kind });
-    } else if let Some(span) = spans.iter_mut().find(|span| is_open(span)) {
-        span.to = event.at;
-    }
-}
-
 /// Returns the arrow of the message that `event` receives or loses, if any.
 fn arrow(recording: &Recording, event: &Event) -> Option<Arrow> {
-    let (id, progress) = match event.kind {
-        EventKind::Received(id) => (id, 1.0),
-        EventKind::Lost(id, Loss::Dropped) => (id, DROPPED_PROGRESS),
-        EventKind::Lost(id, _) => (id, BLOCKED_PROGRESS),
+    let (id, ending) = match event.kind {
+        EventKind::Received(id) => (id, Ending::Delivered),
+        EventKind::Lost(id, Loss::Dropped) => (id, Ending::Dropped),
+        EventKind::Lost(id, _) => (id, Ending::Refused),
         _ => return None,
     };
 
     let message = &recording.messages[id];
     Some(Arrow {
-        progress,
-        lost: progress < 1.0,
-        reply: message.reply_to.is_some(),
-        ..Arrow::new((message.from, message.sent), (event.lane, event.at))
+        from: Position { lane: message.from, at: message.sent },
+        to: Position { lane: event.lane, at: event.at },
+        ending,
+        is_reply: message.reply_to.is_some(),
     })
-}
-
-/// Returns whether an event gets a mark on its lane.
-fn has_mark(kind: &EventKind) -> bool {
-    !matches!(
-        kind,
-        EventKind::Lost(..) | EventKind::Wrote(_) | EventKind::Restarted | EventKind::Reconnected
-    )
 }

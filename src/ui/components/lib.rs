@@ -14,7 +14,7 @@
 //! - `controls`: parameter controls, actions, and faults.
 //! - `panels`: the guide (`guide/`), event log, batch runs, sharing, and presenter tools.
 //! - `layout`: the workbench, lesson, inline figure, and print layouts.
-//! - `diagrams`: scenes, node diagrams, space-time diagrams, and charts.
+//! - `diagrams`: scenes and SVG figures.
 //!
 //! The workbench (`layout/workbench.rs`), a lesson, and a demo slide share one layout
 //! (`style/layout.css`), in which the scene gets its space first. The lab's declaration and its
