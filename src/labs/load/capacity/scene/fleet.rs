@@ -5,8 +5,8 @@ use hb_diagram::scene::{
 };
 
 use super::rack::{Machines, Rack};
-use super::{USERS, crowd, rate, text_size};
-use crate::capacity::estimate::{Quantity, Role};
+use super::{USERS, crowd, text_size};
+use crate::capacity::estimate::{Quantity, Role, rate};
 use crate::capacity::world::is_overloaded;
 use crate::capacity::{Capacity, offers};
 

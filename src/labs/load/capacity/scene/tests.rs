@@ -1,5 +1,6 @@
 //! Tests of the scene's layout and of what it claims.
 
+use hb_diagram::scene::Stat;
 use hb_test_support::assert_scene_fits;
 
 use super::*;

@@ -4,8 +4,8 @@ use hb_diagram::scene::{Canvas, Dot, Label, Link, Point, Rect, Route, Scene, Tar
 use hb_sim::prose::format_thousands;
 
 use super::rack::{Machines, Rack};
-use super::{USERS, audience, crowd, machine_count, rate, text_size};
-use crate::capacity::estimate::Estimate;
+use super::{USERS, audience, crowd, machine_count, text_size};
+use crate::capacity::estimate::{Estimate, rate};
 use crate::capacity::{Capacity, offers};
 
 /// The most requests that are drawn on their way.
