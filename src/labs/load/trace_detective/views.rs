@@ -1,8 +1,8 @@
 //! The lab's views: a single trace, and the investigation.
 
-use hb_lab_views::{Editor, View, Views};
+use hb_lab_views::{Editor, Frame, Placement, View, Views};
 
-use super::{Investigation, explanation, progress, scene};
+use super::{Investigation, World, explanation, progress, scene};
 
 const LEGEND: &[&str] = &[
     "A blue bar is a service’s span, which is pale while the service waits for its own calls.",
@@ -15,8 +15,34 @@ pub fn views() -> Views {
     Views::for_service::<Investigation>([
         View::scene("Single trace", scene::draw, scene::stats)
             .with_hint("Select a service to name it in your diagnosis.")
-            .with_summary(|frame| explanation::slowest_call(frame.history.last())),
+            .with_summary(trace_summary),
         View::editor("investigation", "Investigation", Editor::Investigation).with_legend(LEGEND),
     ])
     .with_adjustment(progress::adjust)
+}
+
+/// Describes the trace in a lesson or a figure. The workbench's headline grades the diagnosis.
+fn trace_summary(frame: &Frame<'_, World>) -> Option<String> {
+    match frame.placement {
+        Placement::Lesson | Placement::Figure => explanation::slowest_call(frame.history.last()),
+        Placement::Workbench | Placement::Still => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use hb_lab_views::Context;
+
+    use super::*;
+
+    hb_test_support::lab_helpers!(World);
+
+    #[test]
+    fn a_figure_describes_the_trace_and_the_workbench_keeps_its_headline() {
+        let mut context = Context::simulate(&parse_run("scenario=pager"));
+        assert_eq!(trace_summary(&context.frame().unwrap()), None);
+
+        context.placement = Placement::Figure;
+        assert!(trace_summary(&context.frame().unwrap()).unwrap().contains("to stock"));
+    }
 }
