@@ -41,11 +41,8 @@ pub fn draw(frame: &Frame<'_, Crdt>, canvas: Canvas) -> Scene {
     }
 
     let is_account = history.start().replicas.data() == DataKind::Account;
-    let note = if is_account {
-        "✗ marks a wrong or overdrawn balance"
-    } else {
-        "✗ marks a wrong value"
-    };
+    let problem = if is_account { "wrong or overdrawn" } else { "wrong value" };
+    let note = format!("✗: {problem}. Dashed line: partition.");
     scene.add("note", Label::note(note, layout.area.below(10.0)));
     scene
 }
@@ -221,7 +218,7 @@ fn add_value(scene: &mut Scene, layout: &Layout, step: &Step, index: usize, phon
         scene.add(format!("{key}/unchanged"), Mark::area(bounds, 8.0, tone));
     }
 
-    let lines = value_lines(step.replicas.data(), phone.state.value());
+    let lines = value_lines(step.replicas.data(), phone.state.value(), bounds.width());
     let text_area = Rect::around(bounds.center(), bounds.width(), LINE_HEIGHT * lines.len() as f64);
     for (row, line) in lines.iter().enumerate() {
         let fits = text_width(line) < layout.cell(step.number, index).width();
@@ -238,9 +235,10 @@ fn add_value(scene: &mut Scene, layout: &Layout, step: &Step, index: usize, phon
     }
 }
 
-fn value_lines(data: DataKind, value: Value) -> Vec<String> {
+fn value_lines(data: DataKind, value: Value, width: f64) -> Vec<String> {
     match value {
         Value::Number(_) => vec![data.format_value(value)],
+        Value::Text(text) if text_width(&text) < width => vec![text.replace('\n', "¶")],
         Value::Text(_) => vec!["length".to_owned(), value.size().to_string()],
         Value::Items(_) if value.size() == 0 => vec!["empty".to_owned()],
         Value::Items(items) => item_names(items).into_iter().map(str::to_owned).collect(),

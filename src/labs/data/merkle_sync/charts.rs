@@ -29,8 +29,9 @@ pub fn cost_curve(frame: &Frame<'_, MerkleSync>, canvas: Canvas) -> Scene {
     chart.add_axes(&mut scene, "axes");
 
     let anchor = chart.point(ZERO, keys).offset(4.0, -LABEL_GAP);
+    let name = canvas.pick("Flat hash list", "Flat list: 1 hash per key");
     scene.add("list", chart.horizontal(keys, Tone::Gray).dashed());
-    scene.add("list/name", Label::note("Flat list: 1 hash per key", anchor).align(Align::Start));
+    scene.add("list/name", Label::note(name, anchor).align(Align::Start));
 
     let means = frame.cached(*world.params(), mean_costs);
     scene.add("mean", chart.line(means.iter().copied(), Tone::Navy));
