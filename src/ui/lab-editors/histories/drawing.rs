@@ -309,3 +309,40 @@ fn client_buttons(bounds: Bounds, world: &Checker) -> Vec<ButtonState> {
     };
     (0..client_count).zip(Client::ALL).map(button).collect()
 }
+
+#[cfg(test)]
+mod tests {
+    use hb_labs::consistency_checker::{LAB, Model, params};
+    use hb_sim::{History, Run};
+
+    use super::*;
+
+    /// Numbers that are any closer would run together.
+    const MIN_DISTANCE: f64 = 10.0;
+
+    fn assert_legible(run: &Run) {
+        let history = History::<Checker>::simulate(run);
+        let drawing = Drawing::new(Bounds::minimum(236.0), history.last(), None);
+        let points: Vec<OrderPoint> = drawing.bars.iter().filter_map(|bar| bar.point).collect();
+
+        for (index, point) in points.iter().enumerate() {
+            let distance = |other: &OrderPoint| libm::hypot(point.x - other.x, point.y - other.y);
+            assert!(
+                points[..index].iter().all(|other| distance(other) >= MIN_DISTANCE),
+                "{points:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn every_scenario_has_legible_numbers_on_a_phone() {
+        for scenario in LAB.scenarios {
+            for model in Model::HIERARCHY {
+                let run = Run::scenario(&LAB, scenario.id).unwrap().with(params::MODEL, model);
+                for client in Client::ALL {
+                    assert_legible(&run.with(params::CLIENT, client));
+                }
+            }
+        }
+    }
+}
