@@ -9,6 +9,7 @@ use crate::support::session::{Session, browser};
 const OUTCOME: &str = ".lab-outcome";
 
 async fn open_file(session: &Session, text: &str) {
+    session.find(".lab-view:not([hidden]) [data-command=open-history]").await;
     let script = format!(
         "const input = document.querySelector('.lab-view:not([hidden]) [type=file]');
         const transfer = new DataTransfer();
@@ -24,6 +25,7 @@ async fn open_file(session: &Session, text: &str) {
 fn operations_can_be_added_changed_removed_and_moved() {
     browser().run_test(|session| async move {
         lab::open_run(&session, "consistency-checker", "scenario=build").await;
+        session.find(".consistency-checker-toolbar").await;
         session.set("[aria-label=Client]", "1").await;
         session.click("[data-command=add-read]").await;
         session.click("[data-operation='2'] [role=button]").await;

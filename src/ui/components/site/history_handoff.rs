@@ -1,15 +1,17 @@
 //! Passes a run's operation history to the consistency checker's page. A history can be too long
 //! for a link, so it goes through session storage.
 
-use super::run_url::lab_url;
+use super::run_url::{FRAGMENT_PREFIX, lab_url};
 use crate::dom::storage::{read_session, write_session};
 
 const KEY: &str = "history-to-check";
+const CHECKER: &str = "consistency-checker";
 
-/// Returns the checker's URL, relative to the site root.
+/// Returns the checker's URL, relative to the site root. It names the recorded history's view,
+/// because the editor that takes the history loads only when it's shown.
 #[must_use]
 pub fn checker_url() -> String {
-    lab_url("consistency-checker")
+    format!("{}#{FRAGMENT_PREFIX}{CHECKER};scenario=jepsen;view=file", lab_url(CHECKER))
 }
 
 /// Leaves a history for the checker, with a one-line name.
