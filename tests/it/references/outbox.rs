@@ -1,6 +1,6 @@
 //! Validates `outbox` by crashing each process after every line of its code.
 
-use hb_labs::outbox::{LAB, Outbox, report};
+use hb_labs::outbox::{LAB, Outbox, orders};
 use hb_sim::protocol::Cluster;
 use hb_sim::{History, Run};
 
@@ -35,7 +35,7 @@ fn outcome(strategy: &str, line: i64, consumer_line: i64, inbox: bool) -> Outcom
     let count = |metric| LAB.engine.metric(&run, metric).unwrap();
 
     // The second order is placed after the crash and must be unaffected.
-    let orders = report::order_statuses(history.last());
+    let orders = orders::order_statuses(history.last());
     let second = orders.get(1).unwrap();
     assert!(
         second.is_committed && second.messages == 1 && second.shipments == 1,

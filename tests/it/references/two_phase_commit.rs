@@ -1,7 +1,7 @@
 //! Validates the cost of `two-phase-commit` and its behavior under crashes and partitions.
 
 use hb_labs::two_phase_commit::{
-    COORDINATOR, Decision, LAB, LockState, Message, TwoPhaseCommit, locks, report,
+    COORDINATOR, Decision, LAB, LockState, Message, TwoPhaseCommit, agreement, locks,
 };
 use hb_sim::model_check::{CheckStatus, DynModelChecker as _, Limits};
 use hb_sim::protocol::{Cluster, NodeId, Protocol, Status};
@@ -87,7 +87,7 @@ impl OutcomeCounts {
         });
         self.runs += 1;
         self.blocked += u32::from(is_stuck);
-        self.split += u32::from(report::outcome(world) == report::GlobalOutcome::Split);
+        self.split += u32::from(agreement::outcome(world) == agreement::GlobalOutcome::Split);
     }
 }
 
@@ -131,7 +131,7 @@ fn coordinator_crash_blocks_until_the_decision_is_sent() {
         let world = history.world_at(at);
         let is_commit = |message: &Message| *message == Message::Decide(Decision::Commit);
         let in_flight = world.in_flight().any(|(_, envelope)| is_commit(&envelope.message));
-        in_flight || report::outcome(&world) != report::GlobalOutcome::Undecided
+        in_flight || agreement::outcome(&world) != agreement::GlobalOutcome::Undecided
     };
     for node in COORDINATOR..=COORDINATOR + 3 {
         for at in event_times(&history, Micros::ZERO) {
@@ -199,7 +199,7 @@ fn tla_state_counts() -> String {
 fn rows_are_locked_from_prepare_until_the_outcome_is_durable() {
     let history = CommitHistory::simulate(&parse_run("scenario=commit"));
     for row in locks::timelines(&history) {
-        assert_eq!(report::round_to_millis(row.longest_lock_until(history.end())), 35);
+        assert_eq!(locks::round_to_millis(row.longest_lock_until(history.end())), 35);
         assert!(!row.held_at_end);
     }
 }

@@ -2,12 +2,16 @@
 //! and without an idempotency key.
 //!
 //! `protocol` defines the phone and the messages, `bank` processes payments and stores keys, and
-//! `report` derives the balance and metrics. `scene` draws a run.
+//! `account` derives the balance. `scene` draws a run.
 
+mod account;
 mod bank;
 mod declaration;
 mod explanation;
 mod invariants;
+mod metrics;
+mod moment;
+mod narration;
 mod note;
 mod offers;
 mod outcome;
@@ -15,13 +19,12 @@ mod params;
 mod protocol;
 #[cfg(test)]
 mod random_tests;
-mod report;
 pub mod scene;
 #[cfg(test)]
 mod tests;
 mod views;
 
 pub use declaration::LAB;
-pub use views::views;
 use declaration::Metric;
 use protocol::Payments;
+pub use views::views;

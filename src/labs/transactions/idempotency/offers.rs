@@ -3,9 +3,9 @@
 use hb_sim::protocol::{Cluster, faults};
 use hb_sim::{ActionTarget, Offer, Run, offer};
 
+use super::account;
 use super::params::{CHANGE_AMOUNT, CRASH, LOST_RESPONSES};
 use super::protocol::{BANK, PHONE, Payments};
-use super::report;
 
 /// Returns the offers for a selection.
 pub(super) fn for_selection(
@@ -21,7 +21,7 @@ pub(super) fn for_selection(
         ActionTarget::Node(PHONE) => {
             // After the last attempt, the same timer makes the phone give up.
             let max_attempts = world.protocol().params().max_attempts;
-            if report::phone(world).is_some_and(|phone| phone.attempts < max_attempts) {
+            if account::phone(world).is_some_and(|phone| phone.attempts < max_attempts) {
                 offers.push(Offer::act(&faults::FIRE, selection).labeled("Retry now"));
             }
             offers.push(toggle_amount(run));

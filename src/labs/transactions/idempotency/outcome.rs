@@ -3,11 +3,11 @@
 use hb_sim::protocol::{Cluster, Event, EventKind};
 use hb_sim::{History, Micros};
 
+use super::account;
 use super::bank::{Miss, Payment};
 use super::note::Note;
 use super::params::KeyStorage;
 use super::protocol::{BANK, Message, Payments, Response};
-use super::report;
 
 type PaymentHistory = History<Cluster<Payments>>;
 
@@ -80,12 +80,12 @@ impl Outcome {
     /// Reads the run up to `at`.
     pub fn at(history: &PaymentHistory, at: Micros) -> Self {
         let world = history.world_at(at);
-        let payments = report::payments(&world);
+        let payments = account::payments(&world);
         if let [first, second, ..] = *payments {
             return Self::Repeated {
                 count: payments.len(),
                 first: first.amount,
-                total: report::sum(payments),
+                total: account::sum(payments),
                 is_copy: first.attempt == second.attempt,
                 is_late: second.attempt < first.attempt,
                 cause: why_repeated(history, at, first, second),
@@ -93,7 +93,7 @@ impl Outcome {
         }
 
         let paid = payments.first().map(|payment| payment.amount);
-        match (report::false_confirmation(&world), paid) {
+        match (account::false_confirmation(&world), paid) {
             (Some(confirmed), Some(paid)) => Self::WrongAmount { confirmed, paid },
             (Some(_), None) => {
                 let mut after_key = history
@@ -113,11 +113,13 @@ impl Outcome {
 impl Screen {
     /// Returns what the phone shows in this world.
     pub fn of(world: &Cluster<Payments>) -> Self {
-        let Some(phone) = report::phone(world) else { return Self::Waiting };
+        let Some(phone) = account::phone(world) else { return Self::Waiting };
         match phone.displayed {
             Some((Response::Done | Response::Replayed, _)) => Self::Done,
             Some(_) => Self::Error,
-            None if phone.gave_up => Self::GaveUp { is_pending: report::is_payment_pending(world) },
+            None if phone.gave_up => {
+                Self::GaveUp { is_pending: account::is_payment_pending(world) }
+            }
             None => Self::Waiting,
         }
     }

@@ -8,7 +8,7 @@ use super::declaration::LAB;
 use super::note::Note;
 use super::outcome::Outcome;
 use super::params::{Key, Params, key_label};
-use super::{Metric, invariants, offers, report};
+use super::{Metric, invariants, metrics, narration, offers};
 use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use hb_sim::{
@@ -258,7 +258,7 @@ impl Protocol for Payments {
     }
 
     fn state_label(&self, node: &Node) -> Option<String> {
-        Some(report::state(node))
+        Some(narration::state(node))
     }
 
     fn is_milestone(&self, note: &Note) -> bool {
@@ -282,6 +282,6 @@ impl Protocol for Payments {
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
-        report::metric(history.last(), metric)
+        metrics::metric(history.last(), metric)
     }
 }

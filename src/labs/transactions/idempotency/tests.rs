@@ -1,7 +1,6 @@
 //! Simulation tests that use the runs and timings from the retries chapter.
 
-use super::report;
-use super::{LAB, Metric, Payments};
+use super::{LAB, Metric, Payments, account, metrics};
 use hb_sim::model_check::{CheckStatus, DynModelChecker as _, ModelChecker};
 use hb_sim::offer::Effect;
 use hb_sim::protocol::Cluster;
@@ -11,7 +10,7 @@ hb_test_support::lab_helpers!(Cluster<Payments>);
 
 /// Returns Ana's balance in dollars at the given time.
 fn balance(history: &History<Cluster<Payments>>, micros: u64) -> f64 {
-    report::metric(&history.world_at(Micros(micros)), Metric::Balance).unwrap()
+    metrics::metric(&history.world_at(Micros(micros)), Metric::Balance).unwrap()
 }
 
 #[test]
@@ -57,7 +56,7 @@ fn a_network_copy_is_not_called_a_retry() {
 #[test]
 fn a_clock_jump_in_a_link_cannot_take_the_key_store_down() {
     let run = hb_sim::link::decode(&LAB, "key=payment;store=after;do=1ms:skew:n2:-1s").run;
-    assert_eq!(report::payments(History::simulate(&run).last()).len(), 1);
+    assert_eq!(account::payments(History::simulate(&run).last()).len(), 1);
 }
 
 #[test]
@@ -92,7 +91,7 @@ fn the_phone_can_retry_only_while_it_waits_with_an_attempt_left() {
 fn a_replay_without_the_loss_pays_once() {
     let effect = offer("at=end", ActionTarget::World, "Replay with no lost response");
     let Some(Effect::Rerun(run)) = effect else { panic!("{effect:?}") };
-    assert_eq!(report::payments(History::simulate(&run).last()).len(), 1);
+    assert_eq!(account::payments(History::simulate(&run).last()).len(), 1);
 }
 
 #[test]

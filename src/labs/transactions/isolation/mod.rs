@@ -7,6 +7,7 @@ pub mod database;
 mod declaration;
 mod explanation;
 mod invariants;
+mod moment;
 mod narration;
 mod offers;
 mod outcome;
@@ -22,5 +23,5 @@ pub mod world;
 
 pub use declaration::LAB;
 pub use params::Level;
-pub use world::Isolation;
 pub use views::views;
+pub use world::Isolation;

@@ -8,8 +8,13 @@
 mod declaration;
 mod explanation;
 mod invariants;
+mod metrics;
+mod moment;
+mod narration;
+mod node;
 mod note;
 mod offers;
+pub mod orders;
 mod outcome;
 mod params;
 mod process;
@@ -17,18 +22,16 @@ mod program;
 mod protocol;
 #[cfg(test)]
 mod random_tests;
-pub mod report;
 mod retries;
 pub mod scene;
 mod services;
-mod state;
 #[cfg(test)]
 mod tests;
 mod views;
 
 pub use declaration::LAB;
 use declaration::Metric;
+use node::{ORDERS, RELAY, SHIPPING};
 use params::{Params, order_number};
 pub use protocol::Outbox;
 pub use views::views;
-use state::{ORDERS, RELAY, SHIPPING};

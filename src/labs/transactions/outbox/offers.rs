@@ -2,8 +2,8 @@
 
 use hb_sim::{ActionTarget, Offer, Run, offer};
 
+use super::node::{DATABASE, ORDERS, RELAY, SHIPPING};
 use super::params::{CONSUMER_CRASH_LINE, CRASH_LINE, INBOX, NO_CRASH, REJECT_FIRST};
-use super::state::{DATABASE, ORDERS, RELAY, SHIPPING};
 
 /// The line that completes the order service's first write, in every strategy.
 const FIRST_WRITE_LINE: u8 = 4;

@@ -1,7 +1,7 @@
 //! The lab's typed parameters.
 
+use super::node::{BROKER, DATABASE, ORDERS, OrderId, RELAY, SHIPPING};
 use super::program::{CONSUMER, CONSUMER_LINE_COUNT, Line, PRODUCER_LINE_COUNT, PublishStrategy};
-use super::state::{BROKER, DATABASE, ORDERS, OrderId, RELAY, SHIPPING};
 use hb_sim::protocol::{NodeId, network};
 use hb_sim::{Config, Micros, Parameter, parameters};
 

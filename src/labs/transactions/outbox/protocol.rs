@@ -3,15 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::declaration::LAB;
+use super::node::{
+    BROKER, DATABASE, Message, NO_ORDER, Node, ORDERS, OrderId, Process, RELAY, SHIPPING, Timer,
+};
 use super::note::Note;
 use super::outcome::Outcome;
 use super::params::{Params, order_number};
 use super::process::log_position;
 use super::program::LineKind;
-use super::state::{
-    BROKER, DATABASE, Message, NO_ORDER, Node, ORDERS, OrderId, Process, RELAY, SHIPPING, Timer,
-};
-use super::{Metric, invariants, offers, report, retries};
+use super::{Metric, invariants, metrics, narration, offers, retries};
 use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{
@@ -197,7 +197,7 @@ impl Protocol for Outbox {
     }
 
     fn state_label(&self, node: &Node) -> Option<String> {
-        Some(report::state(node))
+        Some(narration::state(node))
     }
 
     fn layout(&self) -> Layout {
@@ -261,6 +261,6 @@ impl Protocol for Outbox {
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
-        report::metric(history.last(), metric)
+        metrics::metric(history.last(), metric)
     }
 }

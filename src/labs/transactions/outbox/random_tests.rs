@@ -4,11 +4,11 @@ use hb_sim::protocol::{Cluster, EventKind, Status};
 use hb_test_support::{Sample, random_run_tests};
 
 use super::invariants::NO_DUPLICATES;
+use super::node::{BROKER, DATABASE, ORDERS, RELAY, SHIPPING};
 use super::note::{LineResult, Note};
 use super::outcome::{Cause, Fate, Outcome};
 use super::protocol::MAX_RETRY_WAIT;
-use super::state::{BROKER, DATABASE, ORDERS, RELAY, SHIPPING};
-use super::{Outbox, report, scene};
+use super::{Outbox, orders, scene};
 
 type OutboxSample<'a> = Sample<'a, Cluster<Outbox>>;
 
@@ -90,7 +90,7 @@ fn check_safety(sample: &OutboxSample<'_>) {
 /// What “never” happens doesn't happen later, and an unfinished order still has a retry coming.
 fn check_progress(sample: &OutboxSample<'_>, outcome: &Outcome) {
     let last =
-        || report::order_statuses(sample.history.last())[usize::from(outcome.order.order) - 1];
+        || orders::order_statuses(sample.history.last())[usize::from(outcome.order.order) - 1];
     match outcome.fate {
         Fate::Lost => assert_eq!(last().messages, 0),
         Fate::Phantom | Fate::NeverPlaced => assert!(!last().is_committed),

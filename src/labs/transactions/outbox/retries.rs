@@ -3,10 +3,10 @@
 use hb_sim::World as _;
 use hb_sim::protocol::{Cluster, NodeId, Scheduled, Status};
 
+use super::node::{BROKER, DATABASE, Node, ORDERS, Process, SHIPPING};
+use super::orders::order_statuses;
 use super::program::LineKind;
 use super::protocol::Outbox;
-use super::report::order_statuses;
-use super::state::{BROKER, DATABASE, Node, ORDERS, Process, SHIPPING};
 
 /// Returns whether a node has unfinished work, and can exchange messages with the one it needs.
 pub(super) fn can_help(world: &Cluster<Outbox>) -> bool {

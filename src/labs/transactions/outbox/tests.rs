@@ -28,7 +28,7 @@ fn relay_catches_up_after_restart() {
     let history =
         simulate("scenario=outbox;crash-line=none;do=1ms:crash:n5,300ms:restart:n5;at=end");
 
-    let statuses = report::order_statuses(history.last());
+    let statuses = orders::order_statuses(history.last());
     assert!(
         statuses.iter().all(|status| status.messages == 1 && status.shipments == 1),
         "{}",
@@ -84,11 +84,11 @@ fn a_late_row_is_not_taken_for_the_next_one() {
 #[test]
 fn an_order_that_the_connector_has_passed_is_no_longer_expected() {
     let history = simulate("strategy=cdc;crash-line=0;do=1ms:crash:n5");
-    let ahead = state::Node::Relay { process: state::Process::default(), position: 1 };
+    let ahead = node::Node::Relay { process: node::Process::default(), position: 1 };
     let corrupted = || history.last().states().chain([&ahead]);
 
-    assert!(report::is_marked_as_sent(corrupted(), 1));
-    assert!(!report::is_marked_as_sent(corrupted(), 2));
+    assert!(orders::is_marked_as_sent(corrupted(), 1));
+    assert!(!orders::is_marked_as_sent(corrupted(), 2));
 }
 
 #[test]
@@ -131,7 +131,7 @@ fn the_run_waits_for_redelivery_after_a_late_restart() {
     assert!(simulate(outage).end() < Micros::from_secs(2));
 
     let history = simulate(&format!("{outage},2s:restart:n4"));
-    let statuses = report::order_statuses(history.last());
+    let statuses = orders::order_statuses(history.last());
     assert!(statuses.iter().all(|status| status.shipments == 1), "{}", history.transcript());
     assert!(history.end() < Micros::from_secs(4));
 }
@@ -150,7 +150,7 @@ fn each_offered_replay_finds_the_weak_spot() {
     for (strategy, node, label, invariant) in [
         ("database-first", ORDERS, "Replay, crashing after one write", NO_LOSS),
         ("broker-first", ORDERS, "Replay, crashing after one write", NO_PHANTOMS),
-        ("broker-first", state::DATABASE, "Replay, rejecting the first order", NO_PHANTOMS),
+        ("broker-first", node::DATABASE, "Replay, rejecting the first order", NO_PHANTOMS),
         ("cdc", RELAY, "Replay, crashing after it publishes", NO_DUPLICATES),
         ("outbox", SHIPPING, "Replay, crashing before its ack", NO_DUPLICATES),
     ] {

@@ -6,15 +6,16 @@
 //! In `choreography`, the services exchange events instead. Both styles share `service`, and
 //! the invariants are checked throughout the run.
 
-mod caption;
 mod choreography;
 mod client;
 mod declaration;
+mod delivery_labels;
 mod evidence;
 mod explanation;
 mod invariants;
 mod message;
 mod metrics;
+mod moment;
 mod narration;
 mod note;
 mod offers;

@@ -1,9 +1,9 @@
 //! The lab's invariants, checked after every event.
 
+use super::agreement::{has_no_survivor, in_doubt, is_reachable, nodes_in};
 use super::node::{COORDINATOR, TxnState};
 use super::note::NoteKind;
 use super::protocol::TwoPhaseCommit;
-use super::report::{has_no_survivor, in_doubt, is_reachable, nodes_in};
 use hb_sim::protocol::Cluster;
 use hb_sim::{Property, Violation, violated};
 

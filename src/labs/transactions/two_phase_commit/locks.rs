@@ -89,3 +89,14 @@ fn node_timeline(history: &History<Cluster<TwoPhaseCommit>>, node: NodeId) -> Lo
     }
     LockTimeline { node, intervals, held_at_end }
 }
+
+/// Returns the longest time any row was locked before `at`, in whole milliseconds.
+pub fn longest_lock_ms(timelines: &[LockTimeline], at: Micros) -> i64 {
+    let held = timelines.iter().map(|row| row.longest_lock_until(at)).max();
+    round_to_millis(held.unwrap_or_default())
+}
+
+/// Rounds a duration to the nearest millisecond.
+pub fn round_to_millis(duration: Micros) -> i64 {
+    duration.plus(Micros(500)).signed() / 1_000
+}

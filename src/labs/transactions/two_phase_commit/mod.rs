@@ -5,13 +5,16 @@
 //! a termination protocol that lets the survivors decide without the coordinator. `locks`
 //! measures how long rows stay locked.
 
+pub mod agreement;
 mod coordinator;
 mod declaration;
 mod explanation;
 mod in_doubt;
 mod invariants;
 pub mod locks;
+mod metrics;
 mod moment;
+mod narration;
 mod node;
 mod note;
 mod offers;
@@ -21,7 +24,6 @@ mod participant;
 mod protocol;
 #[cfg(test)]
 mod random_tests;
-pub mod report;
 pub mod scene;
 mod termination;
 #[cfg(test)]

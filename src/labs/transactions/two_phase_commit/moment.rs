@@ -7,7 +7,7 @@ use super::invariants::NON_BLOCKING;
 use super::node::{Node, TxnState};
 use super::note::{NoteKind, Reason};
 use super::params::FIRST_DATABASE;
-use super::{COORDINATOR, Decision, LockState, Message, Params, TwoPhaseCommit, report};
+use super::{COORDINATOR, Decision, LockState, Message, Params, TwoPhaseCommit, agreement};
 
 /// How far a database has come with the order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -124,7 +124,7 @@ impl Moment {
         for (node, past) in (FIRST_DATABASE..).zip(&mut pasts.0) {
             past.blocker = past.blocker.filter(|blocker| match blocker {
                 Blocker::NobodyKnows => history.is_violated(NON_BLOCKING, at),
-                Blocker::NoSurvivor => report::has_no_survivor(&world, node),
+                Blocker::NoSurvivor => agreement::has_no_survivor(&world, node),
                 Blocker::NoMajority => true,
             });
         }

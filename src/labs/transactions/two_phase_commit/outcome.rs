@@ -7,7 +7,7 @@ use super::invariants::NON_BLOCKING;
 use super::moment::{Blocker, Database, Fate, Moment, Stage};
 use super::node::{COORDINATOR, Decision, Node, TxnState};
 use super::note::{NoteKind, Reason};
-use super::{TwoPhaseCommit, locks, report};
+use super::{TwoPhaseCommit, agreement, locks};
 
 type CommitHistory = History<Cluster<TwoPhaseCommit>>;
 
@@ -119,14 +119,14 @@ impl Outcome {
 impl Standing {
     fn at(history: &CommitHistory, at: Micros, moment: &Moment) -> Self {
         let world = &moment.world;
-        let committed = report::nodes_in(world, TxnState::Committed);
-        let aborted = report::nodes_in(world, TxnState::Aborted);
+        let committed = agreement::nodes_in(world, TxnState::Committed);
+        let aborted = agreement::nodes_in(world, TxnState::Aborted);
         if !committed.is_empty() && !aborted.is_empty() {
             return Self::Split { committed, aborted };
         }
 
         let was_blocked = history.is_violated(NON_BLOCKING, at);
-        let databases = Vec::from_iter(report::in_doubt(world).map(|node| node.id));
+        let databases = Vec::from_iter(agreement::in_doubt(world).map(|node| node.id));
         if !databases.is_empty() {
             let is_coordinator_down = moment.is_coordinator_down();
             return Self::InDoubt { databases, is_coordinator_down, was_blocked };
@@ -142,10 +142,10 @@ impl Standing {
         let voting =
             ids(moment, |database| matches!(database.stage, Stage::Working | Stage::Preparing));
         let is_logging = |node: &Node| node.pending_write.and_then(TxnState::outcome).is_some();
-        match report::final_outcome(world) {
+        match agreement::final_outcome(world) {
             Some(decision) if was_blocked => Self::Unblocked {
                 decision,
-                locked_ms: report::longest_lock_ms(
+                locked_ms: locks::longest_lock_ms(
                     &locks::timelines(history),
                     at.min(history.end()),
                 ),

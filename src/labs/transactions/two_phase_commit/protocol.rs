@@ -5,7 +5,7 @@ use super::node::{COORDINATOR, Decision, Message, Node, Timer, TxnState};
 use super::note::{Note, NoteKind, Reason};
 use super::outcome::Outcome;
 use super::params::Params;
-use super::{Metric, invariants, offers, report};
+use super::{Metric, invariants, metrics, narration, offers};
 use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol, faults};
 use hb_sim::{
@@ -252,7 +252,7 @@ impl Protocol for TwoPhaseCommit {
     }
 
     fn state_label(&self, node: &Node) -> Option<String> {
-        Some(report::state(node))
+        Some(narration::state(node))
     }
 
     fn role(&self, node: &Node) -> Option<&'static str> {
@@ -302,6 +302,6 @@ impl Protocol for TwoPhaseCommit {
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
-        report::metric(history, metric)
+        metrics::metric(history, metric)
     }
 }

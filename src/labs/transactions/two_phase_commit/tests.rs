@@ -1,7 +1,6 @@
 //! Simulation tests that use the timings from the transactions chapter.
 
-use super::locks::timelines;
-use super::report::round_to_millis;
+use super::locks::{round_to_millis, timelines};
 use super::*;
 use hb_sim::offer::Effect;
 use hb_sim::protocol::Cluster;
@@ -185,12 +184,12 @@ fn crash_without_state_loss_only_delays() {
         let history = simulate(&run);
 
         assert_ne!(
-            report::outcome(history.last()),
-            report::GlobalOutcome::Undecided,
+            agreement::outcome(history.last()),
+            agreement::GlobalOutcome::Undecided,
             "{}",
             history.transcript()
         );
-        assert_eq!(report::in_doubt(history.last()).count(), 0, "{}", history.transcript());
+        assert_eq!(agreement::in_doubt(history.last()).count(), 0, "{}", history.transcript());
     }
 }
 
@@ -325,7 +324,7 @@ fn outcome_is_not_reported_while_read_only_votes_are_in_flight() {
     let history = simulate("scenario=commit;read-only=3");
     let world = history.world_at(Micros(15_000));
 
-    assert_eq!(report::outcome(&world), report::GlobalOutcome::Undecided);
+    assert_eq!(agreement::outcome(&world), agreement::GlobalOutcome::Undecided);
     assert!(
         explanation_of("scenario=commit;read-only=3;at=15ms").headline.contains("hasn’t finished")
     );

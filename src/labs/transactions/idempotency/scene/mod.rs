@@ -2,24 +2,24 @@
 
 mod layout;
 mod records;
-mod story;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod wording;
 
 use hb_diagram::scene::{
-    Actor, Align, Canvas, Group, Icon, Label, Link, Point, Rect, Route, Scene, Stat, Target, Timer,
-    Tone, text_width,
+    Actor, Align, Canvas, Group, Icon, Label, Link, Point, Rect, Route, Scene, Target, Timer, Tone,
+    text_width,
 };
-use hb_sim::prose::dollars;
 use hb_sim::protocol::Cluster;
 use hb_sim::{ActionTarget, History, Micros};
 
 use self::layout::{Column, Layout};
-use self::story::{Attempt, LOST_AT, Story, Transit};
-use super::params::{KeyPolicy, OPENING_BALANCE, key_label};
+pub use self::stats::stats;
+use super::account;
+use super::moment::{Attempt, LOST_AT, Moment, Transit};
+use super::params::{KeyPolicy, key_label};
 use super::protocol::{BANK, PHONE, Payments};
-use super::report;
 
 /// The color of the phone and its requests.
 const PHONE_TONE: Tone = Tone::Blue;
@@ -33,14 +33,14 @@ const LABEL_RISE: f64 = 12.0;
 
 /// Draws the payment as of `at`.
 pub fn draw(history: &History<Cluster<Payments>>, at: Micros, canvas: Canvas) -> Scene {
-    let story = Story::at(history, at);
-    let final_attempts = report::phone(history.last()).map_or(0, |phone| phone.attempts);
-    let has_keys = story.params().key_policy != KeyPolicy::None;
+    let moment = Moment::at(history, at);
+    let final_attempts = account::phone(history.last()).map_or(0, |phone| phone.attempts);
+    let has_keys = moment.params().key_policy != KeyPolicy::None;
 
     let mut painter = Painter {
-        scene: Scene::new(canvas, wording::description(&story)),
+        scene: Scene::new(canvas, wording::description(&moment)),
         layout: Layout::new(canvas, final_attempts, has_keys),
-        story: &story,
+        moment: &moment,
         table_ends: Vec::new(),
     };
     painter.actors();
@@ -50,22 +50,9 @@ pub fn draw(history: &History<Cluster<Payments>>, at: Micros, canvas: Canvas) ->
     painter.scene
 }
 
-/// Returns Ana's opening balance, and the number of requests and payments as of `at`.
-pub fn stats(history: &History<Cluster<Payments>>, at: Micros) -> Vec<Stat> {
-    let world = history.world_at(at);
-    let requests = report::phone(&world).map_or(0, |phone| phone.attempts);
-    let payments = report::payments(&world).len();
-
-    vec![
-        Stat::new("Starting balance", dollars(OPENING_BALANCE), Tone::Ink),
-        Stat::new("Requests sent", requests.to_string(), Tone::Ink),
-        Stat::new("Payments made", payments.to_string(), verdict(&world).unwrap_or(Tone::Ink)),
-    ]
-}
-
 /// Returns a color that says whether Ben was paid exactly once, if he has been paid.
 fn verdict(world: &Cluster<Payments>) -> Option<Tone> {
-    match report::payments(world) {
+    match account::payments(world) {
         [] => None,
         [_] => Some(Tone::Green),
         _ => Some(Tone::Red),
@@ -76,17 +63,17 @@ fn verdict(world: &Cluster<Payments>) -> Option<Tone> {
 struct Painter<'a> {
     scene: Scene,
     layout: Layout,
-    story: &'a Story,
+    moment: &'a Moment,
     /// The bottom of each record drawn so far, for the callout to point at.
     table_ends: Vec<(Column, Point)>,
 }
 
 impl Painter<'_> {
     fn actors(&mut self) {
-        let world = &self.story.world;
+        let world = &self.moment.world;
 
         let phone = self.layout.phone();
-        let actor = Actor::new(Icon::Phone, phone, PHONE_TONE).value(wording::screen(self.story));
+        let actor = Actor::new(Icon::Phone, phone, PHONE_TONE).value(wording::screen(self.moment));
         self.scene.add("phone", actor.fault(world.fault(PHONE)));
         self.scene.add("phone/name", Label::name("Ana’s phone", phone));
         self.scene.add_target(Target::node(PHONE, "Ana’s phone", phone));
@@ -106,7 +93,7 @@ impl Painter<'_> {
 
     /// Draws the first attempt, and as many of the latest retries as fit.
     fn attempts(&mut self) {
-        let attempts = &self.story.attempts;
+        let attempts = &self.moment.attempts;
         let hidden = attempts.len().saturating_sub(self.layout.slots);
         let shown = attempts.iter().take(1).chain(attempts.iter().skip(1 + hidden));
         for (slot, attempt) in shown.enumerate() {
@@ -129,7 +116,7 @@ impl Painter<'_> {
             (PHONE, "Request", self.layout.request(slot)),
             (BANK, "Response", self.layout.response(slot)),
         ] {
-            let in_flight = self.story.world.in_flight().map(|(_, envelope)| envelope);
+            let in_flight = self.moment.world.in_flight().map(|(_, envelope)| envelope);
             let copies = Vec::from_iter(in_flight.filter(|envelope| {
                 envelope.from == sender && envelope.message.attempt() == attempt.number
             }));
@@ -150,9 +137,9 @@ impl Painter<'_> {
         let route = self.layout.request(slot);
         self.arrow(&name, route, attempt.request, PHONE_TONE);
 
-        let (text, tone) = wording::request(self.story, attempt, self.layout.canvas);
+        let (text, tone) = wording::request(self.moment, attempt, self.layout.canvas);
         let mut anchor = label_anchor(route);
-        if let Some(key) = self.story.params().key(attempt.number) {
+        if let Some(key) = self.moment.params().key(attempt.number) {
             // The label and the key are centered as a pair.
             let key = format!("key {}", key_label(key));
             anchor.x -= (text_width(&key) + GAP) / 2.0;
@@ -200,8 +187,8 @@ impl Painter<'_> {
 
     /// Shows the phone's timeout in the slot that its next attempt will take.
     fn countdown(&mut self, slot: usize) {
-        let Some(left) = self.story.time_to_retry() else { return };
-        let remaining = left.progress(Micros::ZERO, self.story.params().timeout);
+        let Some(left) = self.moment.time_to_retry() else { return };
+        let remaining = left.progress(Micros::ZERO, self.moment.params().timeout);
         let center = self.layout.request(slot).point_at(0.0).offset(18.0, 6.0);
         self.scene.add("timer", Timer { center, radius: 10.0, remaining, tone: PHONE_TONE });
 
@@ -211,8 +198,8 @@ impl Painter<'_> {
     }
 
     fn callout(&mut self) {
-        let Some(text) = &self.story.explanation.callout else { return };
-        let about = wording::subject(self.story.outcome);
+        let Some(text) = &self.moment.explanation.callout else { return };
+        let about = wording::subject(self.moment.outcome);
         let last_record = self.table_ends.iter().rfind(|(column, _)| Some(*column) == about);
         let subject = last_record.map(|(_, point)| *point);
         self.scene.add("callout", self.layout.callout(text, subject));

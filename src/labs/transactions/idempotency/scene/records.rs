@@ -8,10 +8,10 @@ use hb_sim::prose::dollars;
 
 use super::layout::{Column, Layout};
 use super::{BANK_TONE, KEY_TONE, Painter, verdict};
+use crate::idempotency::account;
 use crate::idempotency::bank::Step;
 use crate::idempotency::outcome::{Outcome, RepeatCause};
 use crate::idempotency::params::{KeyPolicy, KeyStorage, OPENING_BALANCE, key_label};
-use crate::idempotency::report;
 
 /// A line in one of the bank's tables.
 struct Record {
@@ -33,7 +33,7 @@ impl Record {
 impl Painter<'_> {
     /// Draws the bank's database, and its key store if that is separate.
     pub(super) fn storage(&mut self) {
-        let params = self.story.params();
+        let params = self.moment.params();
         let has_keys = params.key_policy != KeyPolicy::None;
         let has_key_store = has_keys && params.key_storage != KeyStorage::SameTransaction;
 
@@ -49,8 +49,8 @@ impl Painter<'_> {
             self.scene.add("database/name", name.align(Align::End));
         }
 
-        let balance = report::bank(&self.story.world).map_or(OPENING_BALANCE, report::balance);
-        let tone = verdict(&self.story.world).unwrap_or(BANK_TONE);
+        let balance = account::bank(&self.moment.world).map_or(OPENING_BALANCE, account::balance);
+        let tone = verdict(&self.moment.world).unwrap_or(BANK_TONE);
         let cylinder = Actor::new(Icon::Component(Kind::Database), self.layout.cylinder(), tone);
         self.scene.add("balance", cylinder.value(dollars(balance)));
         let is_tight = has_keys && self.layout.canvas == Canvas::Narrow;
@@ -59,7 +59,7 @@ impl Painter<'_> {
         self.table("payments", Column::Payments, "Payments", self.payments());
 
         if has_keys {
-            let is_down = has_key_store && self.story.at < params.outage;
+            let is_down = has_key_store && self.moment.at < params.outage;
             let heading = if has_key_store { "Key store" } else { "Keys" };
             let outage = || vec![Record::new("✗ down", Tone::Red, Cell::dashed)];
             self.table("keys", Column::Keys, heading, if is_down { outage() } else { self.keys() });
@@ -96,11 +96,11 @@ impl Painter<'_> {
     }
 
     fn payments(&self) -> Vec<Record> {
-        let world = &self.story.world;
+        let world = &self.moment.world;
         let undone = |amount| Record::new(format!("${amount} to Ben"), Tone::Gray, Cell::struck);
-        let mut records: Vec<Record> = self.story.rolled_back.map(undone).into_iter().collect();
+        let mut records: Vec<Record> = self.moment.rolled_back.map(undone).into_iter().collect();
 
-        let payments = report::payments(world);
+        let payments = account::payments(world);
         if let Some((first, repeats)) = payments.split_first() {
             records.push(Record::new(
                 format!("✓ ${} to Ben", first.amount),
@@ -118,11 +118,11 @@ impl Painter<'_> {
             records.extend(text.map(|text| Record::new(text, Tone::Red, Cell::filled)));
         }
 
-        if let Some(amount) = report::false_confirmation(world) {
+        if let Some(amount) = account::false_confirmation(world) {
             records.push(Record::new(format!("✗ ${amount} unpaid"), Tone::Red, Cell::dashed));
         }
 
-        let mut jobs = report::bank(world).into_iter().flat_map(|bank| bank.jobs.values());
+        let mut jobs = account::bank(world).into_iter().flat_map(|bank| bank.jobs.values());
         if let Some(job) = jobs.find(|job| job.step == Step::Pay)
             && records.len() < Layout::RECORDS
         {
@@ -134,22 +134,22 @@ impl Painter<'_> {
 
     /// Returns what became of the attempts' shared key, if the table itself no longer shows that.
     fn former_key(&self) -> Option<Record> {
-        let params = self.story.params();
+        let params = self.moment.params();
         let key = key_label(params.key(1).filter(|key| params.key(2) == Some(*key))?);
-        let has_expired_key = self.story.keys().iter().any(|(_, is_expired)| *is_expired);
-        match self.story.outcome {
+        let has_expired_key = self.moment.keys().iter().any(|(_, is_expired)| *is_expired);
+        match self.moment.outcome {
             Outcome::Repeated { cause: Some(RepeatCause::Expired), .. } if !has_expired_key => {
                 Some(Record::expired(&key))
             }
             Outcome::Repeated { cause: Some(RepeatCause::Crash), .. } => {
                 Some(Record::new("not stored", Tone::Red, Cell::dashed))
             }
-            _ => self.story.rolled_back.map(|_| Record::new(key, Tone::Gray, Cell::struck)),
+            _ => self.moment.rolled_back.map(|_| Record::new(key, Tone::Gray, Cell::struck)),
         }
     }
 
     fn keys(&self) -> Vec<Record> {
-        let stored = self.story.keys().into_iter().map(|(key, is_expired)| {
+        let stored = self.moment.keys().into_iter().map(|(key, is_expired)| {
             if is_expired {
                 Record::expired(&key_label(key))
             } else {

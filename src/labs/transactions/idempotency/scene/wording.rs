@@ -3,15 +3,15 @@
 use hb_diagram::scene::{Canvas, Tone};
 
 use super::layout::Column;
-use super::story::{Attempt, Story, Transit};
 use super::{BANK_TONE, PHONE_TONE};
+use crate::idempotency::moment::{Attempt, Moment, Transit};
 use crate::idempotency::outcome::{Incident, Outcome, Screen};
 use crate::idempotency::params::key_label;
 use crate::idempotency::protocol::Response;
 
 /// Returns what the phone's screen says.
-pub fn screen(story: &Story) -> &'static str {
-    match Screen::of(&story.world) {
+pub fn screen(moment: &Moment) -> &'static str {
+    match Screen::of(&moment.world) {
         Screen::Done => "Done",
         Screen::Error => "Error",
         Screen::GaveUp { .. } => "Gave up",
@@ -20,9 +20,9 @@ pub fn screen(story: &Story) -> &'static str {
 }
 
 /// Returns the label of a request, without its key.
-pub fn request(story: &Story, attempt: &Attempt, canvas: Canvas) -> (String, Tone) {
-    let amount = story.params().amount(attempt.number);
-    let is_tight = canvas == Canvas::Narrow && story.params().key(attempt.number).is_some();
+pub fn request(moment: &Moment, attempt: &Attempt, canvas: Canvas) -> (String, Tone) {
+    let amount = moment.params().amount(attempt.number);
+    let is_tight = canvas == Canvas::Narrow && moment.params().key(attempt.number).is_some();
     let payment = if is_tight { format!("${amount}") } else { format!("pay Ben ${amount}") };
     let text = match attempt.number {
         1 => format!("Pay Ben ${amount}"),
@@ -67,19 +67,19 @@ pub fn subject(outcome: Outcome) -> Option<Column> {
 }
 
 /// Returns the scene's text equivalent.
-pub fn description(story: &Story) -> String {
-    let mut sentences = vec![story.explanation.headline.clone()];
-    sentences.extend(story.explanation.callout.clone());
-    sentences.extend(story.world.describe_faults());
+pub fn description(moment: &Moment) -> String {
+    let mut sentences = vec![moment.explanation.headline.clone()];
+    sentences.extend(moment.explanation.callout.clone());
+    sentences.extend(moment.world.describe_faults());
     sentences.push("Ana’s phone asks the bank to pay Ben.".to_owned());
-    sentences.extend(story.attempts.iter().map(|attempt| describe_attempt(story, attempt)));
+    sentences.extend(moment.attempts.iter().map(|attempt| describe_attempt(moment, attempt)));
     sentences.join(" ")
 }
 
-fn describe_attempt(story: &Story, attempt: &Attempt) -> String {
+fn describe_attempt(moment: &Moment, attempt: &Attempt) -> String {
     let number = attempt.number;
-    let amount = story.params().amount(number);
-    let key = story.params().key(number);
+    let amount = moment.params().amount(number);
+    let key = moment.params().key(number);
     let key = key.map_or("no key".to_owned(), |key| format!("key {}", key_label(key)));
 
     let fate = match (attempt.request, attempt.response) {

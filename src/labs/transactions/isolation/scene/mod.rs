@@ -1,7 +1,7 @@
 //! The lab's scene: the database's committed rows, and what each session has read and written.
 
 mod layout;
-mod moment;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -9,13 +9,14 @@ mod wording;
 use hb_diagram::Kind;
 use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Cell, Group, Icon, Label, Link, Pill, Point, Rect, Route, Scene,
-    Sign, Stat, Symbol, Target, Tone, text_width,
+    Sign, Symbol, Target, Tone, text_width,
 };
 use hb_sim::{History, Micros, capitalize};
 
 use self::layout::{Layout, MAX_ROWS};
-use self::moment::{Access, Client, Moment};
-use super::database::{RowName, Status};
+pub use self::stats::stats;
+use super::database::RowName;
+use super::moment::{self, Access, Client, Moment};
 use super::outcome::Outcome;
 use super::params::Example;
 use super::sql::{Row, Session, TxnId};
@@ -57,21 +58,6 @@ pub fn draw(history: &History<Isolation>, at: Micros, canvas: Canvas) -> Scene {
         painter.callout(text);
     }
     painter.scene
-}
-
-/// Counts the transactions that have finished, and those that were aborted, as of `at`.
-pub fn stats(history: &History<Isolation>, at: Micros) -> Vec<Stat> {
-    let world = history.world_at(at);
-    let database = world.database();
-    let count =
-        |test: &dyn Fn(TxnId) -> bool| database.transactions().filter(|txn| test(*txn)).count();
-
-    let aborted = count(&|txn| matches!(database.status(txn), Status::Aborted(_)));
-    let finished = count(&|txn| !database.is_active(txn));
-    vec![
-        Stat::new("Transactions finished", finished.to_string(), Tone::Ink),
-        Stat::new("Aborted", aborted.to_string(), if aborted > 0 { Tone::Red } else { Tone::Ink }),
-    ]
 }
 
 /// Adds the parts of one moment to a scene.

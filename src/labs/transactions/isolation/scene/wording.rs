@@ -3,8 +3,8 @@
 use hb_diagram::scene::{Canvas, Tone};
 use hb_sim::Explanation;
 
-use super::moment::{Client, Moment};
 use crate::isolation::database::{RowName, Status};
+use crate::isolation::moment::{Client, Moment};
 use crate::isolation::narration::{self, contents, format_rows, join, total};
 use crate::isolation::params::Example;
 use crate::isolation::sql::{Row, Session, TxnId};

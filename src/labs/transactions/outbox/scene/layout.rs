@@ -4,7 +4,7 @@
 use hb_diagram::scene::{Callout, Canvas, Point, Rect, Route};
 use hb_sim::protocol::NodeId;
 
-use crate::outbox::state::{BROKER, DATABASE, ORDERS, RELAY, SHIPPING};
+use crate::outbox::node::{BROKER, DATABASE, ORDERS, RELAY, SHIPPING};
 
 /// The distance from the end of an arrow to what it connects.
 const GAP: f64 = 4.0;

@@ -2,22 +2,20 @@
 
 mod layout;
 mod records;
-mod story;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod wording;
 
-use hb_diagram::scene::{
-    Actor, Align, Canvas, Dot, Icon, Label, Link, Rect, Scene, Stat, Target, Tone,
-};
+use hb_diagram::scene::{Actor, Align, Canvas, Dot, Icon, Label, Link, Rect, Scene, Target, Tone};
 use hb_sim::protocol::{Cluster, NodeId, Protocol as _};
 use hb_sim::{ActionTarget, History, Micros};
 
 use self::layout::Layout;
-use self::story::Story;
+pub use self::stats::stats;
 use super::Outbox;
-use super::report::{OrderStatus, order_statuses};
-use super::state::{BROKER, DATABASE, Message, NO_ORDER, ORDERS, RELAY, SHIPPING};
+use super::moment::Moment;
+use super::node::{BROKER, DATABASE, Message, NO_ORDER, ORDERS, RELAY, SHIPPING};
 
 /// The color of the order service, its database, and the orders in it.
 const SERVICE: Tone = Tone::Blue;
@@ -34,38 +32,25 @@ const LANE: f64 = 6.0;
 
 /// Draws the system as of `at`.
 pub fn draw(history: &History<Cluster<Outbox>>, at: Micros, canvas: Canvas) -> Scene {
-    let story = Story::at(history, at);
+    let moment = Moment::at(history, at);
     let mut painter = Painter {
-        scene: Scene::new(canvas, wording::description(&story)),
-        layout: Layout { canvas, has_relay: story.params().strategy.has_relay() },
-        story: &story,
+        scene: Scene::new(canvas, wording::description(&moment)),
+        layout: Layout { canvas, has_relay: moment.params().strategy.has_relay() },
+        moment: &moment,
     };
 
     painter.database();
     painter.broker();
     painter.shipments();
-    if let Some(text) = &story.explanation.callout {
+    if let Some(text) = &moment.explanation.callout {
         painter.scene.add("callout", painter.layout.callout(text));
     }
-    for node in story.world.node_ids() {
+    for node in moment.world.node_ids() {
         painter.node(node);
     }
     painter.links();
     painter.messages();
     painter.scene
-}
-
-/// Returns how many orders and shipments there are as of `at`. They should be equal.
-pub fn stats(history: &History<Cluster<Outbox>>, at: Micros) -> Vec<Stat> {
-    let orders = order_statuses(&history.world_at(at.min(history.end())));
-    let saved = orders.iter().filter(|status| status.is_committed).count();
-    let shipped: usize = orders.iter().map(|status| usize::from(status.shipments)).sum();
-    let tone = if orders.iter().any(OrderStatus::is_wrong) { Tone::Red } else { Tone::Ink };
-
-    vec![
-        Stat::new("Orders saved", saved.to_string(), Tone::Ink),
-        Stat::new("Packages shipped", shipped.to_string(), tone),
-    ]
 }
 
 /// What has traveled from one node to another.
@@ -93,7 +78,7 @@ impl Traffic {
 struct Painter<'a> {
     scene: Scene,
     layout: Layout,
-    story: &'a Story,
+    moment: &'a Moment,
 }
 
 impl Painter<'_> {
@@ -107,12 +92,12 @@ impl Painter<'_> {
             _ => None,
         };
         if let Some(actor) = actor {
-            let fault = self.story.world.fault(node);
+            let fault = self.moment.world.fault(node);
             self.scene.add(format!("node/{node}"), actor.fault(fault));
         }
 
-        let name = wording::caption(self.story, node);
-        let status = wording::status(self.story, node);
+        let name = wording::caption(self.moment, node);
+        let status = wording::status(self.moment, node);
         let [name_anchor, status_anchor] = self.layout.name_and_status(node, status.is_some());
         self.scene.add(format!("node/{node}/name"), Label::new(&name, name_anchor, Tone::Ink));
 
@@ -125,31 +110,31 @@ impl Painter<'_> {
 
         self.scene.add_target(Target::node(
             node,
-            wording::name(self.story, node),
+            wording::name(self.moment, node),
             bounds.expanded(4.0),
         ));
     }
 
     /// Draws each step that the order and its message take.
     fn links(&mut self) {
-        let story = self.story;
-        let order = story.order;
-        let [save_text, publish_text] = wording::writes(story.params().strategy);
+        let moment = self.moment;
+        let order = moment.order;
+        let [save_text, publish_text] = wording::writes(moment.params().strategy);
 
         let save = Traffic::new(order.is_committed.into(), order.is_phantom());
         self.link([ORDERS, DATABASE], save, save_text, SERVICE);
 
         let publish = Traffic::new(order.messages, order.is_lost());
         if self.layout.has_relay {
-            let has_read = order.messages > 0 || story.is_working(RELAY);
+            let has_read = order.messages > 0 || moment.is_working(RELAY);
             self.link([DATABASE, RELAY], Traffic::new(has_read.into(), false), "2. read", MESSAGE);
             self.link([RELAY, BROKER], publish, publish_text, MESSAGE);
         } else {
             self.link([ORDERS, BROKER], publish, publish_text, MESSAGE);
         }
 
-        let handled = usize::from(order.shipments) + usize::from(story.has_skipped);
-        let delivery = Traffic::new(handled.max(story.is_working(SHIPPING).into()), false);
+        let handled = usize::from(order.shipments) + usize::from(moment.has_skipped);
+        let delivery = Traffic::new(handled.max(moment.is_working(SHIPPING).into()), false);
         let text = if delivery == Traffic::Nothing { "" } else { "deliver" };
         self.link([BROKER, SHIPPING], delivery, self.layout.canvas.pick("", text), MESSAGE);
     }
@@ -159,7 +144,7 @@ impl Painter<'_> {
         const LOST_AT: f64 = 0.7;
         let key = format!("link/{from}/{to}");
         let route = self.layout.route(from, to);
-        let network = self.story.world.network();
+        let network = self.moment.world.network();
 
         let link = match traffic {
             _ if !network.can_reach(from, to) || !network.can_reach(to, from) => Link::cut(route),
@@ -173,7 +158,7 @@ impl Painter<'_> {
         };
         self.scene.add(&key, link);
 
-        let ends = [from, to].map(|node| wording::name(self.story, node)).join(" and ");
+        let ends = [from, to].map(|node| wording::name(self.moment, node)).join(" and ");
         self.scene.add_target(Target::link(from, to, format!("Link between {ends}"), route));
 
         // A cut in the other direction alone doesn't stop the step, so say what it does stop.
@@ -201,7 +186,7 @@ impl Painter<'_> {
         const MAX_DOTS: usize = 12;
         const TARGET_SIZE: f64 = 32.0;
 
-        for (due, envelope) in self.story.world.in_flight().take(MAX_DOTS) {
+        for (due, envelope) in self.moment.world.in_flight().take(MAX_DOTS) {
             let (tone, is_ack) = match envelope.message {
                 Message::Commit(_) => (SERVICE, false),
                 Message::Committed(..) => (SERVICE, true),
@@ -211,12 +196,12 @@ impl Painter<'_> {
                 _ => continue,
             };
             let route = self.layout.route(envelope.from, envelope.to);
-            let center = route.point_at(self.story.at.progress(envelope.sent, due));
+            let center = route.point_at(self.moment.at.progress(envelope.sent, due));
             let dot = Dot::new(center, 6.0, tone).moving();
             let dot = if is_ack { dot.hollow() } else { dot };
             self.scene.add(format!("message/{}", envelope.id), dot);
 
-            let label = self.story.world.protocol().label(&envelope.message);
+            let label = self.moment.world.protocol().label(&envelope.message);
             let name = format!("Message {}", label.text);
             let bounds = Rect::around(center, TARGET_SIZE, TARGET_SIZE);
             self.scene.add_target(Target::area(ActionTarget::Message(envelope.id), name, bounds));

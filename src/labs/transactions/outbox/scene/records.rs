@@ -4,9 +4,9 @@ use hb_diagram::scene::{Actor, Align, Cell, Group, Icon, Label, Mark, Pill, Poin
 use hb_sim::protocol::{NodeId, Status};
 
 use super::{MESSAGE, Painter, SERVICE, SHIPMENT, wording};
+use crate::outbox::node::{BROKER, DATABASE, SHIPPING};
 use crate::outbox::order_number;
 use crate::outbox::program::PublishStrategy;
-use crate::outbox::state::{BROKER, DATABASE, SHIPPING};
 
 /// An envelope's flap. It reaches past the square that a pictogram usually fills, to the corners.
 const FLAP: &str = "M -1.9 -1.15 L 0 .35 L 1.9 -1.15";
@@ -21,14 +21,14 @@ impl Painter<'_> {
         self.scene.add("database/tint", Mark::path(body.clone(), tone).filled().faint());
         self.scene.add("database", Mark::path(body + &rim, tone));
 
-        let order = self.story.order;
+        let order = self.moment.order;
         let name = format!("Order {}", order_number(order.order));
         let bounds = self.layout.order_row();
-        let absence = wording::absence(self.story, "order", self.story.saved_orders > 0);
+        let absence = wording::absence(self.moment, "order", self.moment.saved_orders > 0);
         let cell = if order.is_committed {
             Cell::new(name, bounds, SERVICE).filled()
         } else if order.is_phantom() {
-            let fate = if self.story.is_rejected() { "rejected" } else { &absence };
+            let fate = if self.moment.is_rejected() { "rejected" } else { &absence };
             Cell::new(format!("✗ {fate}"), bounds, Tone::Red).dashed()
         } else {
             Cell::new(absence, bounds, Tone::Gray).dashed()
@@ -43,9 +43,9 @@ impl Painter<'_> {
     /// Draws the order's message in the database.
     fn outbox(&mut self) {
         let row = self.layout.outbox_row();
-        let is_log = self.story.params().strategy == PublishStrategy::ChangeDataCapture;
+        let is_log = self.moment.params().strategy == PublishStrategy::ChangeDataCapture;
         let title = if is_log { "Log" } else { "Outbox" };
-        if !self.story.order.is_committed {
+        if !self.moment.order.is_committed {
             return self.scene.add("outbox/empty", Cell::new(title, row, Tone::Gray).dashed());
         }
 
@@ -54,7 +54,7 @@ impl Painter<'_> {
 
         let left = self.layout.envelope(center).right + self.layout.canvas.pick(7.0, 12.0);
         let title = Label::new(title, Point::new(left, center.y - 7.0), MESSAGE);
-        let state = if self.story.is_marked_as_sent() { "sent" } else { "unsent" };
+        let state = if self.moment.is_marked_as_sent() { "sent" } else { "unsent" };
         let state = Label::note(state, Point::new(left, center.y + 8.0));
         self.scene.add("outbox/title", title.align(Align::Start));
         self.scene.add("outbox/state", state.align(Align::Start));
@@ -64,10 +64,10 @@ impl Painter<'_> {
         let bounds = self.layout.node(BROKER);
         self.scene.add("broker", Group { bounds, tone: self.tone_of(BROKER, MESSAGE) });
 
-        let count = self.story.order.messages.min(MAX_ENVELOPES);
+        let count = self.moment.order.messages.min(MAX_ENVELOPES);
         if count == 0 {
-            let has_others = self.story.has_order(|order| order.messages > 0);
-            let absence = wording::absence(self.story, "message", has_others);
+            let has_others = self.moment.has_order(|order| order.messages > 0);
+            let absence = wording::absence(self.moment, "message", has_others);
             self.scene.add("broker/empty", Label::note(absence, bounds.center()));
         }
         for index in 0..count {
@@ -78,19 +78,19 @@ impl Painter<'_> {
 
     /// Draws whether the order has shipped, and the inbox that remembers it.
     pub(super) fn shipments(&mut self) {
-        if let Some((text, tone)) = wording::verdict(&self.story.order) {
+        if let Some((text, tone)) = wording::verdict(&self.moment.order) {
             let anchor = self.layout.node(SHIPPING).below(34.0);
             self.scene.add("verdict", Pill::new(text, anchor, tone).filled());
         }
 
-        if self.story.params().inbox {
+        if self.moment.params().inbox {
             let bounds = self.layout.inbox();
-            let cell = match self.story.order.shipments {
-                0 if self.story.has_order(|order| order.shipments > 0) => {
+            let cell = match self.moment.order.shipments {
+                0 if self.moment.has_order(|order| order.shipments > 0) => {
                     Cell::new("others", bounds, Tone::Gray).dashed()
                 }
                 0 => Cell::new("no ID", bounds, Tone::Gray).dashed(),
-                _ => Cell::new(order_number(self.story.order.order).to_string(), bounds, SHIPMENT),
+                _ => Cell::new(order_number(self.moment.order.order).to_string(), bounds, SHIPMENT),
             };
             self.scene.add("inbox", cell);
             self.scene.add("inbox/title", Label::new("Inbox", bounds.above(11.0), SHIPMENT));
@@ -104,7 +104,7 @@ impl Painter<'_> {
 
     /// Returns `usual` while a store is up, and gray otherwise.
     fn tone_of(&self, node: NodeId, usual: Tone) -> Tone {
-        if self.story.world.status(node) == Status::Up { usual } else { Tone::Gray }
+        if self.moment.world.status(node) == Status::Up { usual } else { Tone::Gray }
     }
 }
 

@@ -3,47 +3,47 @@
 use hb_diagram::scene::Tone;
 use hb_sim::protocol::{NodeId, Status};
 
-use super::story::Story;
+use crate::outbox::moment::Moment;
+use crate::outbox::node::{BROKER, DATABASE, RELAY};
 use crate::outbox::order_number;
+use crate::outbox::orders::OrderStatus;
 use crate::outbox::program::PublishStrategy;
-use crate::outbox::report::OrderStatus;
-use crate::outbox::state::{BROKER, DATABASE, RELAY};
 
 /// Returns a node's name.
-pub fn name(story: &Story, node: NodeId) -> String {
+pub fn name(moment: &Moment, node: NodeId) -> String {
     match node {
         BROKER => "Message broker".to_owned(),
-        _ => hb_sim::prose::capitalize(&story.params().name(node)),
+        _ => hb_sim::prose::capitalize(&moment.params().name(node)),
     }
 }
 
 /// Returns the text beside a node. The database draws one order, so it says if it has more.
-pub fn caption(story: &Story, node: NodeId) -> String {
+pub fn caption(moment: &Moment, node: NodeId) -> String {
     match node {
-        DATABASE if story.saved_orders > 1 => format!("Database: {} orders", story.saved_orders),
-        DATABASE if story.saved_orders == 1 && !story.order.is_committed => {
+        DATABASE if moment.saved_orders > 1 => format!("Database: {} orders", moment.saved_orders),
+        DATABASE if moment.saved_orders == 1 && !moment.order.is_committed => {
             "Database: 1 order".to_owned()
         }
-        _ => name(story, node),
+        _ => name(moment, node),
     }
 }
 
 /// Says that a store has no `record` of the order, by its number if the store has others.
-pub fn absence(story: &Story, record: &str, has_others: bool) -> String {
+pub fn absence(moment: &Moment, record: &str, has_others: bool) -> String {
     if has_others {
-        format!("no {}", order_number(story.order.order))
+        format!("no {}", order_number(moment.order.order))
     } else {
         format!("no {record}")
     }
 }
 
 /// Says that a node has a fault, or has restarted.
-pub fn status(story: &Story, node: NodeId) -> Option<(&'static str, Tone)> {
-    match story.world.status(node) {
+pub fn status(moment: &Moment, node: NodeId) -> Option<(&'static str, Tone)> {
+    match moment.world.status(node) {
         Status::Crashed => Some(("crashed", Tone::Red)),
         Status::Paused => Some(("paused", Tone::Gray)),
-        Status::Up if story.world.fault(node).is_some() => Some(("cut off", Tone::Red)),
-        Status::Up => story.crashed.contains(&node).then_some(("restarted", Tone::Gray)),
+        Status::Up if moment.world.fault(node).is_some() => Some(("cut off", Tone::Red)),
+        Status::Up => moment.crashed.contains(&node).then_some(("restarted", Tone::Gray)),
     }
 }
 
@@ -75,17 +75,17 @@ pub fn verdict(order: &OrderStatus) -> Option<(&'static str, Tone)> {
 }
 
 /// Returns the scene's text equivalent.
-pub fn description(story: &Story) -> String {
-    let design = match story.params().strategy {
+pub fn description(moment: &Moment) -> String {
+    let design = match moment.params().strategy {
         PublishStrategy::DatabaseFirst => "saves each order, and then publishes a message",
         PublishStrategy::BrokerFirst => "publishes a message, and then saves each order",
         PublishStrategy::Outbox => "saves each order with a message, which a relay publishes",
         PublishStrategy::ChangeDataCapture => "saves each order, and a connector publishes it",
     };
 
-    let mut sentences = vec![story.explanation.headline.clone()];
-    sentences.extend(story.explanation.callout.clone());
-    sentences.extend(story.world.describe_faults());
+    let mut sentences = vec![moment.explanation.headline.clone()];
+    sentences.extend(moment.explanation.callout.clone());
+    sentences.extend(moment.world.describe_faults());
     sentences.push(format!("The order service {design}."));
     sentences.push("A broker delivers the messages to shipping.".to_owned());
     sentences.join(" ")

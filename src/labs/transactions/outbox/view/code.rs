@@ -3,9 +3,9 @@
 use leptos::prelude::*;
 
 use super::OutboxPlayer;
+use crate::outbox::orders::{LineStatus, line_statuses};
 use crate::outbox::params::NO_CRASH;
 use crate::outbox::program::{Line, LineKind};
-use crate::outbox::report::{LineStatus, line_statuses};
 use crate::outbox::{ORDERS, Outbox, Params, RELAY, SHIPPING};
 use hb_components::player::snapshot::WorldSnapshot;
 use hb_components::reactive::shared::Shared;

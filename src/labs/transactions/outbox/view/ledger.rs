@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use crate::outbox::report::{OrderStatus, order_statuses};
+use crate::outbox::orders::{OrderStatus, order_statuses};
 use crate::outbox::{Outbox, order_number};
 use hb_components::player::snapshot::WorldSnapshot;
 use hb_components::reactive::shared::Shared;

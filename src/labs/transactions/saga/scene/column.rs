@@ -5,11 +5,11 @@ use hb_sim::capitalize;
 use hb_sim::prose::dollars;
 use hb_sim::protocol::Cluster;
 
-use super::moment::{Exchange, Moment};
 use super::{DONE, FAILED, TROUBLE, UNDONE};
 use crate::prose;
 use crate::saga::Saga;
 use crate::saga::message::{FIRST_ORDER, Operation, SagaId};
+use crate::saga::moment::{Exchange, Moment};
 use crate::saga::orders::{SagaStatus, services, status};
 use crate::saga::params::Step;
 use crate::saga::service::{Record, RequestResult, Service};

@@ -5,9 +5,9 @@ use hb_sim::protocol::{NodeId, Protocol};
 use hb_sim::{Micros, capitalize};
 
 use super::layout::Bow;
-use super::moment::TimeoutCause;
 use super::{DONE, FAILED, Painter, REQUEST, TROUBLE, UNDONE};
 use crate::saga::message::{Message, Operation, Response, SagaEvent};
+use crate::saga::moment::TimeoutCause;
 use crate::saga::protocol::{CLIENT, COORDINATOR, service_node, step_of};
 
 impl Painter<'_> {

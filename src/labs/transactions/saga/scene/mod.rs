@@ -9,7 +9,6 @@ mod commands;
 mod icons;
 mod layout;
 mod links;
-mod moment;
 mod results;
 mod stats;
 #[cfg(test)]
@@ -25,10 +24,10 @@ use hb_sim::{History, Micros, capitalize};
 
 use self::column::{Column, FOLLOW_UP_ROW, STEP_ROW};
 use self::layout::Layout;
-use self::moment::Moment;
 pub use self::stats::stats;
 use super::Saga;
 use super::message::{FIRST_ORDER, SagaId};
+use super::moment::Moment;
 use super::orders;
 use super::outcome::Outcome;
 use super::params::STOCK_STEP;

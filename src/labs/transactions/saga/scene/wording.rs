@@ -4,10 +4,10 @@ use hb_diagram::scene::{Canvas, Tone};
 use hb_sim::prose::dollars;
 use hb_sim::protocol::Cluster;
 
-use super::moment::{Exchange, Failure, TimeoutCause};
 use super::{DONE, FAILED, UNDONE};
 use crate::saga::Saga;
 use crate::saga::message::FIRST_ORDER;
+use crate::saga::moment::{Exchange, Failure, TimeoutCause};
 use crate::saga::orders::{self, SagaStatus};
 
 /// Returns the state of the customer's money, and its color. On a phone, it names the customer too.

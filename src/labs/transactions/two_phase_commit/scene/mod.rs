@@ -2,24 +2,24 @@
 
 mod layout;
 mod links;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod wording;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Align, Canvas, Icon, Label, Link, Log, Pill, Rect, Route, Scene, Sign, Stat, Symbol,
-    Target, Tone,
+    Actor, Align, Canvas, Icon, Label, Link, Log, Pill, Rect, Route, Scene, Sign, Symbol, Target,
+    Tone,
 };
 use hb_sim::protocol::{Cluster, NodeId};
 use hb_sim::{History, Micros};
 
 use self::layout::Layout;
+pub use self::stats::stats;
 use super::moment::{Database, Moment, Stage};
-use super::node::TxnState;
 use super::outcome::Outcome;
-use super::report::{self, GlobalOutcome};
-use super::{COORDINATOR, Decision, TwoPhaseCommit, locks};
+use super::{COORDINATOR, Decision, TwoPhaseCommit};
 
 /// The color of the coordinator and its requests.
 const COORDINATION: Tone = Tone::Blue;
@@ -56,26 +56,6 @@ pub fn draw(history: &History<Cluster<TwoPhaseCommit>>, at: Micros, canvas: Canv
     }
     painter.partition();
     painter.scene
-}
-
-/// Counts the databases that have committed, and times the longest lock, as of `at`.
-pub fn stats(history: &History<Cluster<TwoPhaseCommit>>, at: Micros) -> Vec<Stat> {
-    let at = at.min(history.end());
-    let world = history.world_at(at);
-
-    let databases = world.protocol().params().databases;
-    let participants = world.states().filter(|node| node.id != COORDINATOR);
-    let committed = participants.filter(|node| node.state == TxnState::Committed).count();
-    let is_split = report::outcome(&world) == GlobalOutcome::Split;
-    let committed_tone = if is_split { Tone::Red } else { Tone::Ink };
-
-    let lock_tone = if world.states().any(|node| node.locked) { LOCKED } else { Tone::Ink };
-    let longest = report::longest_lock_ms(&locks::timelines(history), at);
-
-    vec![
-        Stat::new("Databases committed", format!("{committed} of {databases}"), committed_tone),
-        Stat::new("Longest row lock", format!("{longest} ms"), lock_tone),
-    ]
 }
 
 /// Adds the parts of one moment to a scene.

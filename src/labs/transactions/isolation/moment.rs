@@ -1,11 +1,11 @@
 //! What the rows hold and what each session has done, at one moment of a run.
 
-use crate::isolation::Isolation;
-use crate::isolation::database::{
+use super::Isolation;
+use super::database::{
     Anomaly, Database, DependencyKind, Failure, Response, RowName, Status, Version,
 };
-use crate::isolation::sql::{Row, Session, TxnId};
-use crate::isolation::world::Step;
+use super::sql::{Row, Session, TxnId};
+use super::world::Step;
 
 /// One moment of a run.
 pub(super) struct Moment<'a> {

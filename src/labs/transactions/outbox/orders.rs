@@ -1,9 +1,8 @@
-//! Derived views of a run: order statuses, line statuses, and metrics.
+//! How far each order has come, in the database, the broker, and shipping.
 
-use super::Metric;
+use super::node::{BROKER, DATABASE, Message, Node, ORDERS, OrderId, Process, SHIPPING};
 use super::process::log_position;
 use super::protocol::Outbox;
-use super::state::{BROKER, DATABASE, Message, Node, ORDERS, OrderId, Process, SHIPPING};
 use hb_sim::protocol::{Cluster, NodeId};
 
 /// The status of one order across the database, the broker, and the consumer.
@@ -178,42 +177,4 @@ fn line_status(process: &Process, line: u8) -> LineStatus {
     } else {
         LineStatus::Pending
     }
-}
-
-/// Returns a one-line summary of a node's state.
-pub fn state(node: &Node) -> String {
-    let count = |count: usize, noun: &str| match count {
-        1 => format!("1 {noun}"),
-        count => format!("{count} {noun}s"),
-    };
-
-    match node {
-        Node::Database { committed, .. } => count(committed.len(), "order"),
-        Node::Broker { topic, .. } => count(topic.len(), "message"),
-        Node::Shipping { shipments, .. } => {
-            count(shipments.values().copied().map(usize::from).sum(), "shipment")
-        }
-        Node::Orders { process, .. } | Node::Relay { process, .. } => match process.line() {
-            None => "idle".to_owned(),
-            Some(line) => format!("line {line}"),
-        },
-    }
-}
-
-/// Returns the value of the named metric at the end of the run.
-pub(super) fn metric(world: &Cluster<Outbox>, metric: Metric) -> Option<f64> {
-    let statuses = order_statuses(world);
-    let count = |predicate: fn(&OrderStatus) -> bool| {
-        statuses.iter().filter(|status| predicate(status)).count() as f64
-    };
-
-    Some(match metric {
-        Metric::Lost => count(OrderStatus::is_lost),
-        Metric::Phantoms => count(OrderStatus::is_phantom),
-        Metric::Duplicates => count(OrderStatus::is_duplicated),
-        Metric::Shipments => {
-            statuses.iter().map(|status| i64::from(status.shipments)).sum::<i64>() as f64
-        }
-        Metric::Messages => statuses.iter().map(|status| status.messages).sum::<usize>() as f64,
-    })
 }

@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use hb_sim::protocol::{Cluster, EventKind, NodeId};
 use hb_sim::{Explanation, History, Micros};
 
-use crate::outbox::outcome::{Cause, Outcome};
-use crate::outbox::report::{OrderStatus, is_marked_as_sent, order_statuses};
-use crate::outbox::state::{Node, Process};
-use crate::outbox::{Outbox, Params};
+use super::node::{Node, Process};
+use super::orders::{OrderStatus, is_marked_as_sent, order_statuses};
+use super::outcome::{Cause, Outcome};
+use super::{Outbox, Params};
 
 /// The state of the system at one time.
-pub struct Story {
+pub struct Moment {
     pub at: Micros,
     pub world: Cluster<Outbox>,
     pub explanation: Explanation,
@@ -25,7 +25,7 @@ pub struct Story {
     pub has_skipped: bool,
 }
 
-impl Story {
+impl Moment {
     /// Reads the run up to `at`.
     pub fn at(history: &History<Cluster<Outbox>>, at: Micros) -> Self {
         let at = at.min(history.end());

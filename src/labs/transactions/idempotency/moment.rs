@@ -3,11 +3,11 @@
 use hb_sim::protocol::{Cluster, Envelope, EventKind, Status};
 use hb_sim::{Explanation, History, Micros};
 
-use crate::idempotency::note::Note;
-use crate::idempotency::outcome::Outcome;
-use crate::idempotency::params::{Key, Params};
-use crate::idempotency::protocol::{BANK, Message, PHONE, Payments, Response, Timer};
-use crate::idempotency::report;
+use super::account;
+use super::note::Note;
+use super::outcome::Outcome;
+use super::params::{Key, Params};
+use super::protocol::{BANK, Message, PHONE, Payments, Response, Timer};
 
 /// The share of the way that a lost message travels.
 pub const LOST_AT: f64 = 0.8;
@@ -37,7 +37,7 @@ pub struct Attempt {
 }
 
 /// The state of the payment at one time.
-pub struct Story {
+pub struct Moment {
     pub at: Micros,
     pub world: Cluster<Payments>,
     pub attempts: Vec<Attempt>,
@@ -47,7 +47,7 @@ pub struct Story {
     pub rolled_back: Option<i64>,
 }
 
-impl Story {
+impl Moment {
     /// Reads the run up to `at`.
     pub fn at(history: &History<Cluster<Payments>>, at: Micros) -> Self {
         let at = at.min(history.end());
@@ -62,9 +62,9 @@ impl Story {
             saw_crash: false,
             has_timed_out: false,
         };
-        let count = report::phone(&world).map_or(0, |phone| phone.attempts);
+        let count = account::phone(&world).map_or(0, |phone| phone.attempts);
         let outcome = Outcome::at(history, at);
-        let mut story = Self {
+        let mut moment = Self {
             at,
             world: world.clone(),
             attempts: (1..=count).map(waiting).collect(),
@@ -75,25 +75,25 @@ impl Story {
 
         for entry in history.entries_until(at) {
             match &entry.event.kind {
-                EventKind::Received(envelope) => story.track(envelope, Transit::Arrived),
-                EventKind::Lost(envelope, _) => story.track(envelope, Transit::Lost),
-                EventKind::Crashed { .. } if entry.event.node == BANK => story.on_crash(),
+                EventKind::Received(envelope) => moment.track(envelope, Transit::Arrived),
+                EventKind::Lost(envelope, _) => moment.track(envelope, Transit::Lost),
+                EventKind::Crashed { .. } if entry.event.node == BANK => moment.on_crash(),
                 _ => {}
             }
             match entry.event.note {
                 // A phone that restarts retries without a timeout.
                 Some(Note::RequestSent(number, ..)) if entry.event.kind != EventKind::Restarted => {
-                    story.on_request(number);
+                    moment.on_request(number);
                 }
-                Some(Note::RolledBack(amount)) => story.rolled_back = Some(amount),
+                Some(Note::RolledBack(amount)) => moment.rolled_back = Some(amount),
                 _ => {}
             }
         }
         for (due, envelope) in world.in_flight() {
             let reach = if envelope.lost.is_some() { LOST_AT } else { 1.0 };
-            story.track(envelope, Transit::InFlight(reach * at.progress(envelope.sent, due)));
+            moment.track(envelope, Transit::InFlight(reach * at.progress(envelope.sent, due)));
         }
-        story
+        moment
     }
 
     /// Returns the run's parameters.
@@ -112,7 +112,7 @@ impl Story {
     /// Returns each key that the bank has stored, and whether it has expired since.
     pub fn keys(&self) -> Vec<(Key, bool)> {
         let member = self.world.members().get(usize::from(BANK - 1));
-        let Some((member, bank)) = member.zip(report::bank(&self.world)) else {
+        let Some((member, bank)) = member.zip(account::bank(&self.world)) else {
             return Vec::new();
         };
         let now = member.clock.reading(self.at);

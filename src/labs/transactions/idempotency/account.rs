@@ -1,10 +1,8 @@
-//! Derived views of a run: Ana's account and metrics.
+//! Ana's account, as the bank and her phone each see it.
 
-use super::Metric;
 use super::bank::{Bank, Payment};
 use super::params::OPENING_BALANCE;
 use super::protocol::{BANK, Message, Node, Payments, Phone, Response};
-use hb_sim::prose::dollars;
 use hb_sim::protocol::Cluster;
 
 /// Returns the phone's state.
@@ -54,29 +52,4 @@ pub fn is_payment_pending(world: &Cluster<Payments>) -> bool {
         envelope.lost.is_none() && matches!(envelope.message, Message::Pay(_))
     });
     is_processing || world.waiting_for(BANK) > 0 || is_in_flight
-}
-
-/// Returns a one-line summary of a node's state.
-pub(super) fn state(node: &Node) -> String {
-    match node {
-        Node::Bank(bank) => format!("Ana: {}", dollars(balance(bank))),
-        Node::Phone(phone) => match phone.displayed {
-            Some((Response::Done | Response::Replayed, _)) => "“done”".to_owned(),
-            Some(_) => "error".to_owned(),
-            None if phone.gave_up => "gave up".to_owned(),
-            None => "waiting".to_owned(),
-        },
-    }
-}
-
-/// Returns the value of the named metric at the end of the run.
-pub(super) fn metric(world: &Cluster<Payments>, metric: Metric) -> Option<f64> {
-    let paid = payments(world);
-    Some(match metric {
-        Metric::Payments => paid.len() as f64,
-        Metric::Balance => OPENING_BALANCE.saturating_sub(sum(paid)) as f64,
-        Metric::DuplicatePayment => f64::from(paid.len() > 1),
-        Metric::FalseConfirmation => f64::from(false_confirmation(world).is_some()),
-        Metric::Attempts => f64::from(phone(world)?.attempts),
-    })
 }

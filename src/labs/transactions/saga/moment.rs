@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 use hb_sim::protocol::{Cluster, Event, EventKind, NodeId};
 use hb_sim::{History, Micros};
 
-use crate::saga::message::{FIRST_ORDER, Message, Operation, Response, SagaEvent};
-use crate::saga::saga_log::{AbandonReason, Entry, Position};
-use crate::saga::{Note, RequestResult, Saga};
+use super::message::{FIRST_ORDER, Message, Operation, Response, SagaEvent};
+use super::saga_log::{AbandonReason, Entry, Position};
+use super::{Note, RequestResult, Saga};
 
 /// Why a request wasn't answered in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

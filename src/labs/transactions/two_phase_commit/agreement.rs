@@ -1,27 +1,10 @@
-//! Derived views of a run: node statuses and metrics.
+//! Which nodes have decided, whether they agree, and who could still decide.
 
-use super::Metric;
-use super::locks::{LockTimeline, timelines};
 use super::node::{COORDINATOR, Decision, LockState, Node, TxnState};
 use super::params::InDoubtPolicy;
 use super::protocol::TwoPhaseCommit;
-use hb_sim::protocol::{Cluster, EventKind, NodeId, Status};
-use hb_sim::{History, choices};
-use hb_theory::time::Micros;
-
-/// Returns a one-line summary of a node's state.
-pub fn state(node: &Node) -> String {
-    match (node.pending_write, node.state) {
-        (Some(record), _) => format!("writing “{}”", record.label()),
-        (None, TxnState::Working) if node.id == COORDINATOR => {
-            let votes = node.peer_states.len();
-            format!("{votes} vote{}", if votes == 1 { "" } else { "s" })
-        }
-        (None, TxnState::Working) => "working".to_owned(),
-        (None, TxnState::Prepared) => "in doubt".to_owned(),
-        (None, txn_state) => txn_state.label().to_owned(),
-    }
-}
+use hb_sim::choices;
+use hb_sim::protocol::{Cluster, NodeId, Status};
 
 choices! {
     /// The transaction's outcome across all nodes. Metrics report it as the variant's position.
@@ -60,40 +43,6 @@ pub fn in_doubt(world: &Cluster<TwoPhaseCommit>) -> impl Iterator<Item = &Node> 
         .filter(|member| member.status == Status::Up)
         .map(|member| &member.state)
         .filter(|node| matches!(node.lock_state(), LockState::InDoubt | LockState::PreCommitted))
-}
-
-/// Returns how many databases were in doubt when the coordinator first crashed.
-fn in_doubt_at_crash(history: &History<Cluster<TwoPhaseCommit>>) -> usize {
-    let crash = history.entries().iter().find(|entry| {
-        entry.event.node == COORDINATOR && matches!(entry.event.kind, EventKind::Crashed { .. })
-    });
-    crash.map_or(0, |crash| in_doubt(&history.world_at(crash.at)).count())
-}
-
-/// Returns the value of the named metric at the end of the run.
-pub(super) fn metric(history: &History<Cluster<TwoPhaseCommit>>, metric: Metric) -> Option<f64> {
-    let world = history.last();
-    Some(match metric {
-        Metric::Outcome => f64::from(outcome(world) as u8),
-        Metric::MaxLockTime => longest_lock_ms(&timelines(history), history.end()) as f64,
-        Metric::InDoubt => in_doubt(world).count() as f64,
-        Metric::InDoubtAtCrash => in_doubt_at_crash(history) as f64,
-        Metric::Messages => f64::from(world.messages_sent()),
-        Metric::ForcedWrites => {
-            world.states().map(|node| i64::from(node.forced_writes)).sum::<i64>() as f64
-        }
-    })
-}
-
-/// Returns the longest time any row was locked before `at`, in whole milliseconds.
-pub fn longest_lock_ms(timelines: &[LockTimeline], at: Micros) -> i64 {
-    let held = timelines.iter().map(|row| row.longest_lock_until(at)).max();
-    round_to_millis(held.unwrap_or_default())
-}
-
-/// Rounds a duration to the nearest millisecond.
-pub fn round_to_millis(duration: Micros) -> i64 {
-    duration.plus(Micros(500)).signed() / 1_000
 }
 
 /// Returns whether `peer` is running, and can exchange messages with `node`.

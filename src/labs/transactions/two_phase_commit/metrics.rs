@@ -1,0 +1,31 @@
+//! The numbers measured from a whole run.
+
+use hb_sim::History;
+use hb_sim::protocol::{Cluster, EventKind};
+
+use super::agreement::{in_doubt, outcome};
+use super::locks::{longest_lock_ms, timelines};
+use super::{COORDINATOR, Metric, TwoPhaseCommit};
+
+/// Returns the value of the named metric at the end of the run.
+pub(super) fn metric(history: &History<Cluster<TwoPhaseCommit>>, metric: Metric) -> Option<f64> {
+    let world = history.last();
+    Some(match metric {
+        Metric::Outcome => f64::from(outcome(world) as u8),
+        Metric::MaxLockTime => longest_lock_ms(&timelines(history), history.end()) as f64,
+        Metric::InDoubt => in_doubt(world).count() as f64,
+        Metric::InDoubtAtCrash => in_doubt_at_crash(history) as f64,
+        Metric::Messages => f64::from(world.messages_sent()),
+        Metric::ForcedWrites => {
+            world.states().map(|node| i64::from(node.forced_writes)).sum::<i64>() as f64
+        }
+    })
+}
+
+/// Returns how many databases were in doubt when the coordinator first crashed.
+fn in_doubt_at_crash(history: &History<Cluster<TwoPhaseCommit>>) -> usize {
+    let crash = history.entries().iter().find(|entry| {
+        entry.event.node == COORDINATOR && matches!(entry.event.kind, EventKind::Crashed { .. })
+    });
+    crash.map_or(0, |crash| in_doubt(&history.world_at(crash.at)).count())
+}
