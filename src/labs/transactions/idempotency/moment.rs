@@ -1,6 +1,6 @@
 //! What has happened to the payment so far, read from the run.
 
-use hb_sim::protocol::{Cluster, Envelope, EventKind, Status};
+use hb_sim::protocol::{Cluster, Envelope, EventKind, Status, Transit};
 use hb_sim::{Explanation, History, Micros};
 
 use super::account;
@@ -11,15 +11,6 @@ use super::protocol::{BANK, Message, PHONE, Payments, Response, Timer};
 
 /// The share of the way that a lost message travels.
 pub const LOST_AT: f64 = 0.8;
-
-/// Where a message is.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Transit {
-    /// It has covered this share of the way.
-    InFlight(f64),
-    Arrived,
-    Lost,
-}
 
 /// One of the phone's requests, and what came back.
 #[derive(Clone, Copy, Debug)]
@@ -50,7 +41,6 @@ pub struct Moment {
 impl Moment {
     /// Reads the run up to `at`.
     pub fn at(history: &History<Cluster<Payments>>, at: Micros) -> Self {
-        let at = at.min(history.end());
         let world = history.world_at(at);
 
         // A request that waits for a paused bank is neither in flight nor received.

@@ -2,9 +2,9 @@
 
 use super::{LAB, Metric, Payments, account, metrics};
 use hb_sim::model_check::{CheckStatus, DynModelChecker as _, ModelChecker};
-use hb_sim::offer::Effect;
 use hb_sim::protocol::Cluster;
 use hb_sim::{ActionTarget, History, Micros};
+use hb_test_support::{accept, labels};
 
 hb_test_support::lab_helpers!(Cluster<Payments>);
 
@@ -72,16 +72,10 @@ fn a_run_without_a_payment_tests_nothing() {
     }
 }
 
-/// Returns the offer with this label at the link's cursor.
-fn offer(link: &str, selection: ActionTarget, label: &str) -> Option<Effect> {
-    let run = parse_run(link);
-    let offers = hb_sim::DynHistory::offers(&simulate(link), &run, run.cursor, selection);
-    offers.into_iter().find(|offer| offer.label == label).map(|offer| offer.effect)
-}
-
 #[test]
 fn the_phone_can_retry_only_while_it_waits_with_an_attempt_left() {
-    let can_retry = |link| offer(link, ActionTarget::Node(1), "Retry now").is_some();
+    let can_retry =
+        |link| labels(&parse_run(link), ActionTarget::Node(1)).contains(&"Retry now".to_owned());
     assert!(can_retry("at=20ms"));
     assert!(!can_retry("attempts=1;at=20ms"));
     assert!(!can_retry("at=end"));
@@ -89,8 +83,7 @@ fn the_phone_can_retry_only_while_it_waits_with_an_attempt_left() {
 
 #[test]
 fn a_replay_without_the_loss_pays_once() {
-    let effect = offer("at=end", ActionTarget::World, "Replay with no lost response");
-    let Some(Effect::Rerun(run)) = effect else { panic!("{effect:?}") };
+    let run = accept(&parse_run("at=end"), ActionTarget::World, "Replay with no lost response");
     assert_eq!(account::payments(History::simulate(&run).last()).len(), 1);
 }
 

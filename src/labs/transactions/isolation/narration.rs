@@ -4,7 +4,7 @@ use super::database::{Anomaly, Dependency, DependencyKind, Response};
 use super::params::Example;
 use super::sql::{Row, Schedule, Table, Value, Variables};
 use super::world::{Event, Step};
-use hb_sim::join_names;
+use hb_sim::prose::{count_of, join_names};
 
 /// Narrates a turn, with a sentence for each statement that ran.
 pub(super) fn describe_event(schedule: &Schedule, event: &Event) -> String {
@@ -54,8 +54,7 @@ pub(super) fn describe_dependency(Dependency { from, to, kind, row }: &Dependenc
 pub(super) fn describe_response(response: &Response) -> String {
     match response {
         Response::Rows(rows) => format!("reads {}", format_rows(rows)),
-        Response::Changed(1) => "changes 1 row".to_owned(),
-        Response::Changed(count) => format!("changes {count} rows"),
+        Response::Changed(count) => format!("changes {}", count_of(*count as u64, "row")),
         Response::Waiting(holders) => {
             format!("waits for a lock held by {}", join(holders, " and "))
         }

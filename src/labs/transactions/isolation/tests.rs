@@ -10,6 +10,7 @@ use super::world::with_turns;
 use super::{Isolation, Level};
 use hb_sim::offer::Effect;
 use hb_sim::{ActionTarget, DynHistory, History, InvariantStatus, Micros};
+use hb_test_support::{accept, offers_at};
 
 hb_test_support::lab_helpers!(Isolation);
 
@@ -278,17 +279,12 @@ proptest! {
     }
 }
 
-/// Returns the offer with this label at the link's cursor.
-fn offer(link: &str, selection: ActionTarget, label: &str) -> Option<Effect> {
-    let run = parse_run(link);
-    let offers = simulate(link).offers(&run, run.cursor, selection);
-    offers.into_iter().find(|offer| offer.label == label).map(|offer| offer.effect)
-}
-
 #[test]
 fn a_session_that_cannot_run_says_why() {
     let next = |at| {
-        offer(&format!("scenario=lost-update;at={at}"), ActionTarget::Node(2), "Run next statement")
+        let run = parse_run(&format!("scenario=lost-update;at={at}"));
+        let mut offers = offers_at(&run, ActionTarget::Node(2)).into_iter();
+        offers.find(|offer| offer.label == "Run next statement").map(|offer| offer.effect)
     };
     assert!(matches!(next("1s"), Some(Effect::Act { .. })));
     assert!(matches!(next("4s"), Some(Effect::Refuse(reason)) if reason.contains("lock")));
@@ -297,8 +293,11 @@ fn a_session_that_cannot_run_says_why() {
 
 #[test]
 fn replaying_the_report_last_removes_the_cycle() {
-    let effect = offer("scenario=read-only;at=end", ActionTarget::Node(3), "Replay with T3 last");
-    let Some(Effect::Rerun(run)) = effect else { panic!("{effect:?}") };
+    let run = accept(
+        &parse_run("scenario=read-only;at=end"),
+        ActionTarget::Node(3),
+        "Replay with T3 last",
+    );
     let history = History::<Isolation>::simulate(&run);
     assert_eq!(history.last().steps().len(), history.last().schedule().lines.len());
     assert!(history.last().database().anomaly().is_none());

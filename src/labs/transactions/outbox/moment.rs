@@ -28,7 +28,6 @@ pub struct Moment {
 impl Moment {
     /// Reads the run up to `at`.
     pub fn at(history: &History<Cluster<Outbox>>, at: Micros) -> Self {
-        let at = at.min(history.end());
         let world = history.world_at(at);
 
         let outcome = Outcome::at(history, at);

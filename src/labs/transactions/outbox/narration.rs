@@ -1,5 +1,6 @@
 //! The event log's sentences, and the labels of nodes.
 
+use hb_sim::prose::count_of;
 use hb_sim::protocol::NodeId;
 
 use super::node::{NO_ORDER, Node, OrderId};
@@ -109,16 +110,11 @@ fn describe_line(
 
 /// Returns a one-line summary of a node's state.
 pub fn state(node: &Node) -> String {
-    let count = |count: usize, noun: &str| match count {
-        1 => format!("1 {noun}"),
-        count => format!("{count} {noun}s"),
-    };
-
     match node {
-        Node::Database { committed, .. } => count(committed.len(), "order"),
-        Node::Broker { topic, .. } => count(topic.len(), "message"),
+        Node::Database { committed, .. } => count_of(committed.len() as u64, "order"),
+        Node::Broker { topic, .. } => count_of(topic.len() as u64, "message"),
         Node::Shipping { shipments, .. } => {
-            count(shipments.values().copied().map(usize::from).sum(), "shipment")
+            count_of(shipments.values().copied().map(u64::from).sum(), "shipment")
         }
         Node::Orders { process, .. } | Node::Relay { process, .. } => match process.line() {
             None => "idle".to_owned(),

@@ -1,9 +1,9 @@
 //! Simulation tests that use the timings from the transactions chapter.
 
 use super::*;
-use hb_sim::offer::Effect;
 use hb_sim::protocol::Cluster;
 use hb_sim::{ActionTarget, History, Micros};
+use hb_test_support::accept;
 
 hb_test_support::lab_helpers!(Cluster<Outbox>);
 
@@ -136,13 +136,6 @@ fn the_run_waits_for_redelivery_after_a_late_restart() {
     assert!(history.end() < Micros::from_secs(4));
 }
 
-/// Returns the offer with this label at the link's cursor.
-fn offer(link: &str, selection: ActionTarget, label: &str) -> Option<Effect> {
-    let run = parse_run(link);
-    let offers = hb_sim::DynHistory::offers(&simulate(link), &run, run.cursor, selection);
-    offers.into_iter().find(|offer| offer.label == label).map(|offer| offer.effect)
-}
-
 #[test]
 fn each_offered_replay_finds_the_weak_spot() {
     use invariants::{NO_DUPLICATES, NO_LOSS, NO_PHANTOMS};
@@ -155,8 +148,7 @@ fn each_offered_replay_finds_the_weak_spot() {
         ("outbox", SHIPPING, "Replay, crashing before its ack", NO_DUPLICATES),
     ] {
         let link = format!("strategy={strategy};crash-line=none");
-        let effect = offer(&link, ActionTarget::Node(node), label);
-        let Some(Effect::Rerun(run)) = effect else { panic!("{label}") };
+        let run = accept(&parse_run(&link), ActionTarget::Node(node), label);
         let history = History::<Cluster<Outbox>>::simulate(&run);
         assert!(history.is_violated(invariant, Micros::END), "{label}");
     }

@@ -1,6 +1,6 @@
 //! Reads a run: what is true of the coordinator and of each database at one moment.
 
-use hb_sim::protocol::{Cluster, Envelope, Event, EventKind, NodeId, Status};
+use hb_sim::protocol::{Cluster, Envelope, Event, EventKind, NodeId, Status, Transit};
 use hb_sim::{History, Micros};
 
 use super::invariants::NON_BLOCKING;
@@ -32,21 +32,12 @@ pub enum Stage {
     ReadOnly,
 }
 
-/// What has become of a message.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Fate {
-    /// It has covered this share of its way.
-    InFlight(f64),
-    Delivered,
-    Lost,
-}
-
 /// A message between the coordinator and a database that moves the protocol forward.
 #[derive(Clone, Copy, Debug)]
 pub struct Exchange {
     pub id: u32,
     pub message: Message,
-    pub fate: Fate,
+    pub transit: Transit,
 }
 
 impl Exchange {
@@ -109,7 +100,6 @@ pub struct Moment {
 impl Moment {
     /// Reads the run up to `at`.
     pub fn new(history: &History<Cluster<TwoPhaseCommit>>, at: Micros) -> Self {
-        let at = at.min(history.end());
         let world = history.world_at(at);
 
         let mut pasts = Pasts(vec![Past::default(); world.protocol().params().databases.into()]);
@@ -117,7 +107,10 @@ impl Moment {
             pasts.record_event(&entry.event);
         }
         for (arrives_at, envelope) in world.in_flight() {
-            pasts.record_message(envelope, Fate::InFlight(at.progress(envelope.sent, arrives_at)));
+            pasts.record_message(
+                envelope,
+                Transit::InFlight(at.progress(envelope.sent, arrives_at)),
+            );
         }
 
         // Waiting for a survivor, or for a coordinator that stayed within reach, isn't blocking.
@@ -207,8 +200,8 @@ impl Pasts {
 
     fn record_event(&mut self, event: &Event<TwoPhaseCommit>) {
         match &event.kind {
-            EventKind::Received(envelope) => self.record_message(envelope, Fate::Delivered),
-            EventKind::Lost(envelope, _) => self.record_message(envelope, Fate::Lost),
+            EventKind::Received(envelope) => self.record_message(envelope, Transit::Arrived),
+            EventKind::Lost(envelope, _) => self.record_message(envelope, Transit::Lost),
             _ => {}
         }
 
@@ -232,7 +225,7 @@ impl Pasts {
         }
     }
 
-    fn record_message(&mut self, envelope: &Envelope<TwoPhaseCommit>, fate: Fate) {
+    fn record_message(&mut self, envelope: &Envelope<TwoPhaseCommit>, transit: Transit) {
         let database = match (envelope.from, envelope.message) {
             (COORDINATOR, Message::Prepare | Message::PreCommit | Message::Decide(_)) => {
                 envelope.to
@@ -243,7 +236,7 @@ impl Pasts {
         let Some(past) = self.get_mut(database) else { return };
 
         if past.exchange.is_none_or(|latest| latest.id <= envelope.id) {
-            past.exchange = Some(Exchange { id: envelope.id, message: envelope.message, fate });
+            past.exchange = Some(Exchange { id: envelope.id, message: envelope.message, transit });
         }
     }
 }

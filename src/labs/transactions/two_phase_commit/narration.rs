@@ -1,5 +1,6 @@
 //! The event log's sentences, and the labels of nodes.
 
+use hb_sim::prose::count_of;
 use hb_sim::protocol::NodeId;
 
 use super::node::{COORDINATOR, Decision, Node, TxnState};
@@ -287,8 +288,7 @@ pub fn state(node: &Node) -> String {
     match (node.pending_write, node.state) {
         (Some(record), _) => format!("writing “{}”", record.label()),
         (None, TxnState::Working) if node.id == COORDINATOR => {
-            let votes = node.peer_states.len();
-            format!("{votes} vote{}", if votes == 1 { "" } else { "s" })
+            count_of(node.peer_states.len() as u64, "vote")
         }
         (None, TxnState::Working) => "working".to_owned(),
         (None, TxnState::Prepared) => "in doubt".to_owned(),

@@ -1,10 +1,10 @@
 //! What has become of the order by one moment, and why.
 
-use hb_sim::protocol::{Cluster, EventKind, NodeId, Status};
+use hb_sim::protocol::{Cluster, EventKind, NodeId, Status, Transit};
 use hb_sim::{History, Micros};
 
 use super::invariants::NON_BLOCKING;
-use super::moment::{Blocker, Database, Fate, Moment, Stage};
+use super::moment::{Blocker, Database, Moment, Stage};
 use super::node::{COORDINATOR, Decision, Node, TxnState};
 use super::note::{NoteKind, Reason};
 use super::{TwoPhaseCommit, agreement, locks};
@@ -145,10 +145,7 @@ impl Standing {
         match agreement::final_outcome(world) {
             Some(decision) if was_blocked => Self::Unblocked {
                 decision,
-                locked_ms: locks::longest_lock_ms(
-                    &locks::timelines(history),
-                    at.min(history.end()),
-                ),
+                locked_ms: locks::longest_lock_ms(&locks::timelines(history), at),
                 was_coordinator_down: was_blocked_during_outage(history),
             },
             Some(decision) => Self::Finished(decision),
@@ -215,7 +212,7 @@ fn why_waiting(moment: &Moment) -> Option<Cause> {
     let expects_message = |database: &Database| {
         moment.world.network().can_reach(COORDINATOR, database.id)
             && database.past.exchange.is_some_and(|exchange| {
-                !exchange.is_vote() && matches!(exchange.fate, Fate::InFlight(_))
+                !exchange.is_vote() && matches!(exchange.transit, Transit::InFlight(_))
             })
     };
     let waiting = || {

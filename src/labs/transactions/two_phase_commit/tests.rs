@@ -2,9 +2,9 @@
 
 use super::locks::{round_to_millis, timelines};
 use super::*;
-use hb_sim::offer::Effect;
 use hb_sim::protocol::Cluster;
 use hb_sim::{ActionTarget, History, Micros};
+use hb_test_support::{accept, labels};
 
 type CommitHistory = History<Cluster<TwoPhaseCommit>>;
 
@@ -374,33 +374,28 @@ fn a_retry_into_a_partition_is_not_progress() {
     assert!(explanation_of(link).callout.unwrap().ends_with("so its row stays locked."));
 }
 
-/// Returns the offer with this label at the link's cursor.
-fn offer(link: &str, selection: ActionTarget, label: &str) -> Option<Effect> {
-    let run = parse_run(link);
-    let offers = hb_sim::DynHistory::offers(&simulate(link), &run, run.cursor, selection);
-    offers.into_iter().find(|offer| offer.label == label).map(|offer| offer.effect)
-}
-
 #[test]
 fn a_database_is_offered_only_what_its_stage_allows() {
     let payment = ActionTarget::Node(3);
     let early = "scenario=in-doubt;at=5ms";
-    assert!(offer(early, payment, "Vote no").is_some());
-    assert!(offer(early, payment, "Force commit").is_none());
-    assert!(offer(early, ActionTarget::Node(COORDINATOR), "Vote no").is_none());
+    assert!(labels(&parse_run(early), payment).contains(&"Vote no".to_owned()));
+    assert!(!labels(&parse_run(early), payment).contains(&"Force commit".to_owned()));
+    assert!(
+        !labels(&parse_run(early), ActionTarget::Node(COORDINATOR)).contains(&"Vote no".to_owned())
+    );
 
     let late = "scenario=in-doubt;at=end";
-    assert!(offer(late, payment, "Vote no").is_none());
-    assert!(offer(late, payment, "Force commit").is_some());
-    let Some(Effect::Rerun(run)) = offer(late, payment, "Replay, voting no") else { panic!() };
+    assert!(!labels(&parse_run(late), payment).contains(&"Vote no".to_owned()));
+    assert!(labels(&parse_run(late), payment).contains(&"Force commit".to_owned()));
+    let run = accept(&parse_run(late), payment, "Replay, voting no");
     assert_eq!(Params::new(&run.config).no_voter, Some(3));
 }
 
 #[test]
 fn a_blocked_run_offers_both_ways_out() {
     for label in ["Restart checkout", "Force one rollback"] {
-        let effect = offer("scenario=in-doubt;at=end", ActionTarget::World, label);
-        assert!(matches!(effect, Some(Effect::Act { .. })), "{label}");
+        let run = accept(&parse_run("scenario=in-doubt;at=end"), ActionTarget::World, label);
+        assert_eq!(run.actions.len(), 1, "{label}");
     }
 }
 

@@ -11,13 +11,13 @@ use hb_diagram::scene::{
     Actor, Align, Canvas, Group, Icon, Label, Link, Point, Rect, Route, Scene, Target, Timer, Tone,
     text_width,
 };
-use hb_sim::protocol::Cluster;
+use hb_sim::protocol::{Cluster, Transit};
 use hb_sim::{ActionTarget, History, Micros};
 
 use self::layout::{Column, Layout};
 pub use self::stats::stats;
 use super::account;
-use super::moment::{Attempt, LOST_AT, Moment, Transit};
+use super::moment::{Attempt, LOST_AT, Moment};
 use super::params::{KeyPolicy, key_label};
 use super::protocol::{BANK, PHONE, Payments};
 

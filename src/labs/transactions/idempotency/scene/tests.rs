@@ -9,7 +9,8 @@ hb_test_support::lab_helpers!(Cluster<Payments>);
 
 /// Returns the text of a part at the link's cursor.
 fn text(link: &str, key: &str) -> Option<String> {
-    draw(&simulate(link), parse_run(link).cursor, Canvas::Wide).text_of(key)
+    let history = simulate(link);
+    draw(&history, parse_run(link).cursor.min(history.end()), Canvas::Wide).text_of(key)
 }
 
 #[test]
@@ -88,7 +89,7 @@ fn a_message_is_selectable_only_in_flight() {
         scene.targets().iter().any(|target| target.subject == ActionTarget::Message(1))
     };
     assert!(is_selectable(Micros::from_millis(5)));
-    assert!(!is_selectable(Micros::END));
+    assert!(!is_selectable(history.end()));
 }
 
 #[test]

@@ -1,10 +1,11 @@
 //! The scene's words.
 
 use hb_diagram::scene::{Canvas, Tone};
+use hb_sim::protocol::Transit;
 
 use super::layout::Column;
 use super::{BANK_TONE, PHONE_TONE};
-use crate::idempotency::moment::{Attempt, Moment, Transit};
+use crate::idempotency::moment::{Attempt, Moment};
 use crate::idempotency::outcome::{Incident, Outcome, Screen};
 use crate::idempotency::params::key_label;
 use crate::idempotency::protocol::Response;

@@ -8,7 +8,8 @@ use crate::isolation::LAB;
 hb_test_support::lab_helpers!(Isolation);
 
 fn scene(link: &str) -> Scene {
-    draw(&simulate(link), parse_run(link).cursor, Canvas::Wide)
+    let history = simulate(link);
+    draw(&history, parse_run(link).cursor.min(history.end()), Canvas::Wide)
 }
 
 fn text(link: &str, key: &str) -> String {
@@ -92,7 +93,8 @@ fn a_write_that_was_seen_later_is_only_called_missed() {
         T2: UPDATE items SET stock = 2;
         T1: SELECT * FROM items; UPDATE items SET stock = 3; COMMIT;";
     let run = parse_run("level=read-committed;written-order=on").with_input(sql).unwrap();
-    let scene = draw(&History::simulate(&run), Micros::END, Canvas::Wide);
+    let history = History::simulate(&run);
+    let scene = draw(&history, history.end(), Canvas::Wide);
     let callout = scene.text_of("callout").unwrap();
     assert!(callout.ends_with("T1 missed T2’s write."), "{callout}");
 }

@@ -2,6 +2,7 @@
 
 use hb_diagram::scene::{Canvas, Tone};
 use hb_sim::Explanation;
+use hb_sim::prose::count_of;
 
 use crate::isolation::database::{RowName, Status};
 use crate::isolation::moment::{Client, Moment};
@@ -47,8 +48,8 @@ pub(super) fn reading(example: Option<Example>, rows: &[Row]) -> Vec<String> {
         (Some(Example::Phantom), []) => vec!["Saw no booking".to_owned()],
         (Some(Example::Phantom), _) => vec!["Saw a booking".to_owned()],
         (None, _) => {
-            let noun = if rows.len() == 1 { "row" } else { "rows" };
-            vec![format!("Read {}", format_rows(rows)), format!("Read {} {noun}", rows.len())]
+            let count = count_of(rows.len() as u64, "row");
+            vec![format!("Read {}", format_rows(rows)), format!("Read {count}")]
         }
         (Some(_), [row]) => vec![format!("Read {}", contents(example, row))],
         (Some(_), _) => {

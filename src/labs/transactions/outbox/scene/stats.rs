@@ -9,7 +9,7 @@ use crate::outbox::orders::{OrderStatus, order_statuses};
 
 /// Returns how many orders and shipments there are as of `at`. They should be equal.
 pub fn stats(history: &History<Cluster<Outbox>>, at: Micros) -> Vec<Stat> {
-    let orders = order_statuses(&history.world_at(at.min(history.end())));
+    let orders = order_statuses(&history.world_at(at));
     let saved = orders.iter().filter(|status| status.is_committed).count();
     let shipped: usize = orders.iter().map(|status| usize::from(status.shipments)).sum();
     let tone = if orders.iter().any(OrderStatus::is_wrong) { Tone::Red } else { Tone::Ink };

@@ -8,7 +8,8 @@ use crate::outbox::LAB;
 hb_test_support::lab_helpers!(Cluster<Outbox>);
 
 fn final_text(link: &str, key: &str) -> Option<String> {
-    draw(&simulate(link), Micros::END, Canvas::Wide).text_of(key)
+    let history = simulate(link);
+    draw(&history, history.end(), Canvas::Wide).text_of(key)
 }
 
 #[test]
@@ -75,7 +76,7 @@ fn a_message_is_selectable_only_in_flight() {
         scene.targets().iter().any(|target| target.subject == ActionTarget::Message(9))
     };
     assert!(is_selectable(Micros::from_millis(17)));
-    assert!(!is_selectable(Micros::END));
+    assert!(!is_selectable(history.end()));
 }
 
 #[test]

@@ -1,11 +1,12 @@
 //! The network: the messages that mattered, and any partition.
 
 use hb_diagram::scene::{self, Canvas, Label, Link, Partition, Pill, Point, Tone};
+use hb_sim::protocol::Transit;
 
 use super::layout::PARTITION_POSITION;
 use super::{Painter, wording};
 use crate::two_phase_commit::COORDINATOR;
-use crate::two_phase_commit::moment::{Database, Fate, Stage};
+use crate::two_phase_commit::moment::{Database, Stage};
 use crate::two_phase_commit::params::FIRST_DATABASE;
 
 /// How far a lost message gets.
@@ -27,7 +28,7 @@ impl Painter<'_> {
 
         // An arrow from before a partition would seem to pass through it.
         let exchange = database.past.exchange.filter(|exchange| {
-            !is_cut || (!exchange.is_vote() && exchange.fate != Fate::Delivered)
+            !is_cut || (!exchange.is_vote() && exchange.transit != Transit::Arrived)
         });
         let Some(exchange) = exchange else {
             return self.scene.add(key("idle"), Link::idle(down.until(reach)));
@@ -43,10 +44,10 @@ impl Painter<'_> {
         let depth = self.layout.canvas.pick(0.58, 0.5);
         let (route, rest) =
             if exchange.is_vote() { (down.reversed(), 1.0 - depth) } else { (down, depth) };
-        let (link, position, tone) = match exchange.fate {
-            Fate::Delivered => (Link::arrow(route, tone), rest, tone),
-            Fate::Lost => (Link::lost(route.until(reach.min(LOSS_POSITION))), rest, Tone::Red),
-            Fate::InFlight(progress) => {
+        let (link, position, tone) = match exchange.transit {
+            Transit::Arrived => (Link::arrow(route, tone), rest, tone),
+            Transit::Lost => (Link::lost(route.until(reach.min(LOSS_POSITION))), rest, Tone::Red),
+            Transit::InFlight(progress) => {
                 self.scene.add(key("idle"), Link::idle(down.until(reach)));
                 let tip = progress.clamp(MIN_ARROW_LENGTH, reach);
                 (Link::arrow(route.until(tip), tone), rest * progress, tone)
@@ -55,9 +56,9 @@ impl Painter<'_> {
         self.scene.add(key(text), link);
 
         let label = scene::Message::at(text, route.point_at(position), tone);
-        let is_outlined = exchange.is_vote() || exchange.fate == Fate::Lost;
+        let is_outlined = exchange.is_vote() || exchange.transit == Transit::Lost;
         let label = if is_outlined { label.reply() } else { label };
-        let is_in_flight = matches!(exchange.fate, Fate::InFlight(_));
+        let is_in_flight = matches!(exchange.transit, Transit::InFlight(_));
         let label = if is_in_flight { label.selectable(exchange.id) } else { label };
         self.scene.add_message(format!("{}/{text}/label", database.id), label);
     }

@@ -11,7 +11,6 @@ use crate::two_phase_commit::{COORDINATOR, TwoPhaseCommit, locks};
 
 /// Counts the databases that have committed, and times the longest lock, as of `at`.
 pub fn stats(history: &History<Cluster<TwoPhaseCommit>>, at: Micros) -> Vec<Stat> {
-    let at = at.min(history.end());
     let world = history.world_at(at);
 
     let databases = world.protocol().params().databases;

@@ -9,7 +9,8 @@ hb_test_support::lab_helpers!(Cluster<TwoPhaseCommit>);
 
 /// Returns the text of a part at the link's cursor.
 fn text(link: &str, key: &str) -> String {
-    draw(&simulate(link), parse_run(link).cursor, Canvas::Wide).text_of(key).unwrap()
+    let history = simulate(link);
+    draw(&history, parse_run(link).cursor.min(history.end()), Canvas::Wide).text_of(key).unwrap()
 }
 
 #[test]
@@ -71,7 +72,7 @@ fn the_longest_lock_grows_with_the_cursor() {
     let history = simulate("scenario=recovery");
     let longest = |at| stats(&history, at).pop().unwrap().value;
     assert_eq!(longest(Micros::from_millis(300)), "290 ms");
-    assert_eq!(longest(Micros::END), "310 ms");
+    assert_eq!(longest(history.end()), "310 ms");
 }
 
 #[test]
@@ -82,7 +83,7 @@ fn a_message_is_selectable_only_in_flight() {
         scene.targets().iter().any(|target| target.subject == hb_sim::ActionTarget::Message(1))
     };
     assert!(is_selectable(Micros::from_millis(5)));
-    assert!(!is_selectable(Micros::END));
+    assert!(!is_selectable(history.end()));
 }
 
 #[test]
@@ -102,5 +103,5 @@ fn the_callout_does_not_speak_for_databases_that_differ() {
 #[test]
 fn a_lock_that_a_crash_ends_stops_counting() {
     let history = simulate("scenario=commit;do=42ms:crash:n2");
-    assert_eq!(stats(&history, Micros::END).pop().unwrap().value, "35 ms");
+    assert_eq!(stats(&history, history.end()).pop().unwrap().value, "35 ms");
 }
