@@ -75,7 +75,7 @@ fn a_copied_formula_keeps_its_exponent_and_its_line() {
 fn unfinished_sql_survives_a_reload() {
     browser().run_test(|session| async move {
         session.open(&lab::page("isolation")).await;
-        session.click("[data-command=show-sql]").await;
+        lab::select_visualization(&session, "isolation", "statements").await;
         session.click("[data-command=edit-sql]").await;
         session.set(".isolation-editor textarea", "T1: SELECT half").await;
         session.reload().await;

@@ -10,7 +10,7 @@ fn write_skew_is_caused_and_prevented_on_a_phone() {
     browser().run_test(|session| async move {
         session.set_viewport_width(360).await;
         session.open(&lab::page("isolation")).await;
-        session.click("[data-command=show-sql]").await;
+        lab::select_visualization(&session, "isolation", "statements").await;
         for txn in ["T2", "T1", "T1", "T2"] {
             session.click(&format!("[data-txn={txn}] .isolation-run")).await;
         }

@@ -45,8 +45,8 @@ const SCENARIOS: &[Scenario] = &[
         .run("written-order=off;do=1s:run:n1")
         .prompt(
             "T1 has read both balances. Run T2, and then the remaining statements, to cause write \
-             skew. Then find an isolation level that prevents it. “Show SQL” has the statements \
-             and an editor.",
+             skew. Then find an isolation level that prevents it. The “Statements” view has the \
+             SQL and an editor.",
         ),
     Scenario::new("dirty-read", "Dirty read")
         .run("example=dirty-read;level=read-uncommitted")
@@ -75,8 +75,8 @@ const SCENARIOS: &[Scenario] = &[
          that?",
     ),
     Scenario::new("deadlock", "Deadlock").run("example=deadlock;level=read-committed").prompt(
-        "Each transfer holds the lock that the other needs. Select “Show SQL,” then “Edit \
-         SQL,” and make both update row 1 first.",
+        "Each transfer holds the lock that the other needs. In the “Statements” view, select \
+         “Edit SQL,” and make both update row 1 first.",
     ),
     Scenario::new("two-phase-locking", "Two-phase locking").run("level=two-phase-locking").prompt(
         "Both withdrawals hold shared locks, so neither can write, and one is aborted. Step \

@@ -6,6 +6,7 @@
 pub mod database;
 mod declaration;
 mod explanation;
+mod graph;
 mod invariants;
 mod moment;
 mod narration;
@@ -16,12 +17,16 @@ pub mod params;
 mod random_tests;
 pub mod scene;
 pub mod sql;
+pub mod statements;
+mod tables;
 #[cfg(test)]
 mod tests;
+pub mod versions;
 mod views;
 pub mod world;
 
 pub use declaration::LAB;
+pub use offers::{run_next, start_over};
 pub use params::Level;
 pub use views::views;
 pub use world::Isolation;

@@ -1,6 +1,7 @@
-//! What the reader can do with a session. The views have their own buttons for the whole schedule.
+//! What the reader can do with a session, and with the whole schedule.
 
-use hb_sim::{ActionTarget, Offer, Run};
+use hb_lab_views::{Frame, Placement};
+use hb_sim::{ActionTarget, Micros, Offer, Run};
 
 use super::declaration::RUN;
 use super::params::WRITTEN_ORDER;
@@ -9,8 +10,7 @@ use super::world::{Isolation, with_turns};
 
 /// Returns the offers for a selection.
 pub(super) fn for_selection(world: &Isolation, run: &Run, selection: ActionTarget) -> Vec<Offer> {
-    let mut sessions = world.schedule().sessions().into_iter();
-    let Some(session) = sessions.find(|session| session.number() == selection.node()) else {
+    let Some(session) = session_of(world, selection) else {
         return Vec::new();
     };
 
@@ -28,8 +28,63 @@ pub(super) fn for_selection(world: &Isolation, run: &Run, selection: ActionTarge
     vec![next, replay("first", [&own, &others]), replay("last", [&others, &own])]
 }
 
+/// Runs the selected session at once, in a lesson or a figure.
+pub(super) fn shortcut(frame: &Frame<'_, Isolation>, target: ActionTarget) -> Option<Offer> {
+    if frame.placement == Placement::Workbench || !can_interleave(frame) {
+        return None;
+    }
+
+    let world = frame.world();
+    Some(run_next(&world, &frame.run, session_of(&world, target)?))
+}
+
+/// Returns a button that runs each session, and one that starts over.
+pub(super) fn buttons(frame: &Frame<'_, Isolation>) -> Vec<Offer> {
+    if !can_interleave(frame) {
+        return Vec::new();
+    }
+
+    let world = frame.world();
+    let sessions = world.schedule().sessions().into_iter();
+    let turns = sessions.map(|session| run_next(&world, &frame.run, session));
+    turns.chain([start_over(&frame.run)]).collect()
+}
+
+/// Offers to run a session's next statement in `world`, in place of any later turns.
+pub fn run_next(world: &Isolation, run: &Run, session: Session) -> Offer {
+    let label = format!("Run {session}");
+    if let Some(reason) = obstacle(world, session) {
+        return Offer::refuse(&RUN, reason).labeled(label);
+    }
+
+    let turns = [world.turns(), &[session]].concat();
+    Offer::show(RUN.id, label, Run { cursor: Micros::END, ..with_turns(run, &turns) })
+}
+
+/// Offers to discard every turn.
+pub fn start_over(run: &Run) -> Offer {
+    Offer::show(
+        WRITTEN_ORDER.id(),
+        "Start over",
+        Run { cursor: Micros::END, ..with_turns(run, &[]) },
+    )
+}
+
+/// A figure or a lesson's step is about one interleaving, unless it names an action.
+fn can_interleave(frame: &Frame<'_, Isolation>) -> bool {
+    match frame.placement {
+        Placement::Workbench => true,
+        Placement::Lesson | Placement::Figure => frame.has_click_action,
+        Placement::Still => false,
+    }
+}
+
+fn session_of(world: &Isolation, target: ActionTarget) -> Option<Session> {
+    world.schedule().sessions().into_iter().find(|session| session.number() == target.node())
+}
+
 /// Says why a session can't send a statement now, if it can't.
-pub(super) fn obstacle(world: &Isolation, session: Session) -> Option<&'static str> {
+fn obstacle(world: &Isolation, session: Session) -> Option<&'static str> {
     if world.next_statement(session).is_some() {
         None
     } else if world.database().blockers(world.current_transaction(session)).is_some() {

@@ -7,7 +7,9 @@ use super::database::{Failure, Status};
 use super::declaration::Metric;
 use super::sql::{Schedule, Session, TxnId};
 use super::world::with_turns;
-use super::{Isolation, Level};
+use super::{Isolation, Level, graph, offers, statements, tables};
+use hb_diagram::scene::Canvas;
+use hb_lab_views::{Context, Placement};
 use hb_sim::offer::Effect;
 use hb_sim::{ActionTarget, DynHistory, History, InvariantStatus, Micros};
 use hb_test_support::{accept, offers_at};
@@ -301,4 +303,69 @@ fn replaying_the_report_last_removes_the_cycle() {
     let history = History::<Isolation>::simulate(&run);
     assert_eq!(history.last().steps().len(), history.last().schedule().lines.len());
     assert!(history.last().database().anomaly().is_none());
+}
+
+#[test]
+fn a_button_takes_a_turn_at_the_playhead_and_discards_later_ones() {
+    let context = Context::simulate(&parse_run("scenario=write-skew;at=1s"));
+    let buttons = offers::buttons(&context.frame().unwrap());
+    let turns_after = |label| {
+        let button = buttons.iter().find(|button| button.label == label).unwrap();
+        let Effect::Show(run) = &button.effect else { panic!("{button:?}") };
+        History::<Isolation>::simulate(run).world_at(run.cursor).turns().to_vec()
+    };
+
+    assert_eq!(turns_after("Run T1"), [Session::T1, Session::T1]);
+    assert_eq!(turns_after("Run T2"), [Session::T1, Session::T2]);
+    assert_eq!(turns_after("Start over"), []);
+}
+
+#[test]
+fn a_figure_can_be_interleaved_only_if_it_names_an_action() {
+    let mut context = Context::simulate(&parse_run("scenario=interleave"));
+    assert_eq!(offers::shortcut(&context.frame().unwrap(), ActionTarget::Node(2)), None);
+
+    context.placement = Placement::Figure;
+    for has_click_action in [false, true] {
+        context.has_click_action = has_click_action;
+        let frame = context.frame().unwrap();
+        assert_eq!(offers::shortcut(&frame, ActionTarget::Node(2)).is_some(), has_click_action);
+        assert_eq!(offers::buttons(&frame).is_empty(), !has_click_action);
+    }
+}
+
+#[test]
+fn a_blocked_session_has_no_statement_ready() {
+    use statements::Progress::{Done, Pending, Ready, Waiting};
+
+    let world = simulate("scenario=lost-update").world_at(Micros::from_secs(4));
+    let progress = |session| {
+        Vec::from_iter(statements::cards(&world, session).iter().map(|card| card.progress))
+    };
+    assert_eq!(progress(Session::T1), [Done, Done, Ready]);
+    assert_eq!(progress(Session::T2), [Done, Waiting, Pending]);
+}
+
+#[test]
+fn the_table_shows_which_version_a_snapshot_sees() {
+    for (level, value) in [("read-committed", "$140 from T2"), ("repeatable-read", "$100")] {
+        let run = parse_run(&format!("scenario=read-skew;level={level};at=4s"));
+        let tables = tables::versions(&Context::simulate(&run).frame().unwrap());
+        let seen = tables[0].rows.iter().filter(|row| row[0] == "Account 2" && row[3] == "T1");
+        assert_eq!(Vec::from_iter(seen.map(|row| &row[1])), [value]);
+    }
+}
+
+#[test]
+fn the_graph_has_a_cycle_only_once_both_withdrawals_commit() {
+    let text = |link, key| {
+        let context = Context::simulate(&parse_run(&format!("scenario=write-skew;{link}")));
+        graph::draw(&context.frame().unwrap(), Canvas::Narrow).text_of(key).unwrap()
+    };
+
+    assert_eq!(text("at=end", "T1/T2/label"), "rw: Account 2");
+    assert_eq!(text("at=end", "T2/T1/label"), "rw: Account 1");
+    assert!(text("at=end", "title").contains("cycle"));
+    assert!(!text("at=5s", "title").contains("cycle"));
+    assert!(!text("level=serializable;at=end", "title").contains("cycle"));
 }

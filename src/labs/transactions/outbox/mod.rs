@@ -3,11 +3,12 @@
 //!
 //! `program` holds the code shown on the page, which the protocol runs line by line and can crash
 //! after any line. `process` implements the order service, the relay, and the consumer, and
-//! `services` implements the database and the broker. `scene` draws a run.
+//! `services` implements the database and the broker. `scene` draws a run, and `listing` its code.
 
 mod declaration;
 mod explanation;
 mod invariants;
+mod listing;
 mod metrics;
 mod moment;
 mod narration;
@@ -25,6 +26,7 @@ mod random_tests;
 mod retries;
 pub mod scene;
 mod services;
+mod tables;
 #[cfg(test)]
 mod tests;
 mod views;

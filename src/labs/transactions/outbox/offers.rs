@@ -1,9 +1,12 @@
 //! What the reader can do. The crashes that matter are hard to time, so each has a replay.
 
-use hb_sim::{ActionTarget, Offer, Run, offer};
+use hb_lab_views::Frame;
+use hb_sim::protocol::Cluster;
+use hb_sim::{ActionTarget, Offer, Param, Run, offer};
 
 use super::node::{DATABASE, ORDERS, RELAY, SHIPPING};
 use super::params::{CONSUMER_CRASH_LINE, CRASH_LINE, INBOX, NO_CRASH, REJECT_FIRST};
+use super::{Outbox, listing};
 
 /// The line that completes the order service's first write, in every strategy.
 const FIRST_WRITE_LINE: u8 = 4;
@@ -46,4 +49,29 @@ pub(super) fn for_selection(run: &Run, selection: ActionTarget) -> Vec<Offer> {
         _ => {}
     }
     offers
+}
+
+/// Moves the producer's crash to the selected line of its listing.
+pub(super) fn crash_producer(
+    frame: &Frame<'_, Cluster<Outbox>>,
+    target: ActionTarget,
+) -> Option<Offer> {
+    Some(toggle_crash(&frame.run, CRASH_LINE, listing::line_of(target)?))
+}
+
+/// Moves the consumer's crash to the selected line of its listing.
+pub(super) fn crash_consumer(
+    frame: &Frame<'_, Cluster<Outbox>>,
+    target: ActionTarget,
+) -> Option<Offer> {
+    Some(toggle_crash(&frame.run, CONSUMER_CRASH_LINE, listing::line_of(target)?))
+}
+
+/// Shows the result of a crash after a line, or of no crash if that is where it was.
+fn toggle_crash(run: &Run, setting: Param<u8>, line: u8) -> Offer {
+    if run.config.get(setting) == line {
+        Offer::show(setting.id(), "Remove the crash", run.with(setting, NO_CRASH))
+    } else {
+        Offer::show(setting.id(), format!("Crash after line {line}"), run.with(setting, line))
+    }
 }

@@ -1,9 +1,9 @@
 //! How far each order has come, in the database, the broker, and shipping.
 
-use super::node::{BROKER, DATABASE, Message, Node, ORDERS, OrderId, Process, SHIPPING};
+use super::node::{BROKER, DATABASE, Message, Node, OrderId};
 use super::process::log_position;
 use super::protocol::Outbox;
-use hb_sim::protocol::{Cluster, NodeId};
+use hb_sim::protocol::Cluster;
 
 /// The status of one order across the database, the broker, and the consumer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -130,51 +130,4 @@ fn is_in_progress(world: &Cluster<Outbox>, order: OrderId) -> bool {
         envelope.lost.is_none() && completing.contains(&envelope.message)
     });
     is_processing || is_in_flight
-}
-
-/// The execution status of a line of code.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LineStatus {
-    /// Not yet run for the current order.
-    Pending,
-    /// Currently running.
-    Running,
-    /// Already run.
-    Done,
-    /// The process crashed after this line.
-    Crashed,
-}
-
-/// Returns the status of each line of a node's code, in order. With a relay, the eight lines are
-/// split between two processes.
-pub fn line_statuses(world: &Cluster<Outbox>, node: NodeId) -> Vec<LineStatus> {
-    let params = world.protocol().params();
-
-    // The consumer has its own listing, and the other processes share the producer's.
-    let processes: Vec<(NodeId, &Process)> = (ORDERS..)
-        .zip(world.states())
-        .filter(|(id, _)| (*id == SHIPPING) == (node == SHIPPING))
-        .filter_map(|(id, state)| Some((id, state.process()?)))
-        .collect();
-
-    let status_of = |line: u8| {
-        let owner = processes
-            .iter()
-            .find(|(id, _)| (params.first_line(*id)..=params.last_line(*id)).contains(&line));
-        owner.map_or(LineStatus::Pending, |(_, process)| line_status(process, line))
-    };
-    (1..).take(params.lines(node).len()).map(status_of).collect()
-}
-
-/// Returns the status of one of a process's own lines.
-fn line_status(process: &Process, line: u8) -> LineStatus {
-    if process.crashed_after() == Some(line) {
-        LineStatus::Crashed
-    } else if process.line() == Some(line) {
-        LineStatus::Running
-    } else if process.line().is_some_and(|current| current > line) {
-        LineStatus::Done
-    } else {
-        LineStatus::Pending
-    }
 }

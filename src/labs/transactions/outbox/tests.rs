@@ -1,6 +1,9 @@
 //! Simulation tests that use the timings from the transactions chapter.
 
 use super::*;
+use hb_diagram::scene::Canvas;
+use hb_lab_views::Context;
+use hb_sim::offer::Effect;
 use hb_sim::protocol::Cluster;
 use hb_sim::{ActionTarget, History, Micros};
 use hb_test_support::accept;
@@ -195,4 +198,42 @@ fn a_scheduled_crash_after_a_late_retry_still_ends_in_a_restart() {
 #[test]
 fn random_loss_is_retried_until_the_time_limit() {
     assert_eq!(simulate("crash-line=none;loss=100pct").end(), protocol::MAX_RETRY_WAIT);
+}
+
+#[test]
+fn selecting_a_line_moves_the_crash_or_removes_it() {
+    let context = Context::simulate(&parse_run("scenario=outbox;at=1ms"));
+    let frame = context.frame().unwrap();
+    let result =
+        |setting| Effect::Show(Box::new(parse_run(&format!("scenario=outbox;{setting};at=end"))));
+    let line = |nodes: &[_], number: usize| {
+        listing::draw(&frame, nodes, Canvas::Narrow).targets()[number - 1].subject
+    };
+
+    let producer = |number| offers::crash_producer(&frame, line(&[ORDERS, RELAY], number));
+    assert_eq!(producer(8).unwrap().effect, result("crash-line=8"));
+    assert_eq!(producer(7).unwrap().effect, result("crash-line=none"));
+
+    let consumer = offers::crash_consumer(&frame, line(&[SHIPPING], 5));
+    assert_eq!(consumer.unwrap().effect, result("consumer-crash-line=5"));
+}
+
+#[test]
+fn the_listing_reports_a_crash_only_once_it_has_happened() {
+    for (at, remark, verdict) in [("1ms", "will crash", "Pending"), ("end", "crashed", "✗ Lost")]
+    {
+        let context = Context::simulate(&parse_run(&format!("scenario=database-first;at={at}")));
+        let frame = context.frame().unwrap();
+        let scene = listing::draw(&frame, &[ORDERS, RELAY], Canvas::Wide);
+
+        assert_eq!(scene.text_of("line/4/remark").unwrap(), remark);
+        assert_eq!(listing::stats(&frame)[0].value, verdict);
+    }
+}
+
+#[test]
+fn the_table_marks_a_second_shipment_but_not_a_second_message() {
+    let context = Context::simulate(&parse_run("scenario=outbox;at=end"));
+    let tables = tables::records(&context.frame().unwrap());
+    assert_eq!(tables[0].rows, [["4711", "1", "2", "✗ 2"], ["4712", "1", "1", "1"]]);
 }

@@ -1,12 +1,13 @@
 //! What the reader can do to each selection.
 
+use hb_lab_views::{Frame, Placement};
 use hb_sim::protocol::{Cluster, faults};
 use hb_sim::{ActionTarget, Offer, Run, World, offer};
 
 use super::declaration::{FAIL_UNDO, ORDER, REDRIVE, REJECT, REPAIR};
 use super::orders::{self, SagaStatus};
 use super::params::{FailingService, Params, REJECTED_STEP, STEP_KEYS, SagaKind, StepBehavior};
-use super::protocol::{CLIENT, service_node};
+use super::protocol::{CLIENT, service_node, step_of};
 use super::service::{Record, Service};
 use super::{Operation, Saga};
 
@@ -32,6 +33,18 @@ pub(super) fn offers(world: &Cluster<Saga>, run: &Run, selection: ActionTarget) 
         offer::standard(run, selection).into_iter().filter(|offer| faults::is_fault(offer.id)),
     );
     offers
+}
+
+/// Replays a lesson or a figure with the selected service failing, or succeeding if it was failing.
+pub(super) fn shortcut(frame: &Frame<'_, Cluster<Saga>>, target: ActionTarget) -> Option<Offer> {
+    if frame.placement == Placement::Workbench {
+        return None;
+    }
+
+    let step = step_of(target.node())?;
+    let was_failing = frame.history.start().protocol().params().is_fatal(step);
+    let label = if was_failing { "Restore the service" } else { "Fail the service" };
+    Some(Offer::rerun(REJECTED_STEP.id(), label, toggle_failure(frame.run.clone(), step)))
 }
 
 fn another_order(world: &Cluster<Saga>) -> Offer {
@@ -92,7 +105,7 @@ fn is_ahead(world: &Cluster<Saga>, service: &Service, has_run: fn(&Record) -> bo
 }
 
 /// Returns a run in which a step is rejected, or succeeds if it was set to fail.
-pub(super) fn toggle_failure(mut run: Run, step: u8) -> Run {
+fn toggle_failure(mut run: Run, step: u8) -> Run {
     let was_failing = Params::new(&run.config).is_fatal(step);
 
     // Another failure could stop the saga before it gets to this step.
@@ -109,6 +122,7 @@ pub(super) fn toggle_failure(mut run: Run, step: u8) -> Run {
 
 #[cfg(test)]
 mod tests {
+    use hb_lab_views::Context;
     use hb_sim::Micros;
     use hb_sim::offer::Effect;
     use hb_test_support::assert_scene_fits;
@@ -174,8 +188,21 @@ mod tests {
     /// Selects services in a run with no car, and returns the compensated steps as digits.
     fn undone_after_selecting(steps: &[u8]) -> i64 {
         let start = Run::scenario(&LAB, "no-car").unwrap();
-        let run = steps.iter().fold(start, |run, step| toggle_failure(run, *step));
+        let run = steps.iter().fold(start, |run, step| {
+            let mut context = Context::simulate(&run);
+            context.placement = Placement::Lesson;
+            let offer =
+                shortcut(&context.frame().unwrap(), ActionTarget::Node(service_node(*step)));
+            let Effect::Rerun(run) = offer.unwrap().effect else { panic!("not a replay") };
+            *run
+        });
         LAB.engine.metric(&run, "undone").unwrap()
+    }
+
+    #[test]
+    fn a_selection_in_the_workbench_opens_the_menu() {
+        let context = Context::simulate(&Run::initial(&LAB));
+        assert_eq!(shortcut(&context.frame().unwrap(), HOTEL), None);
     }
 
     #[test]

@@ -2,9 +2,8 @@
 
 use leptos::prelude::*;
 
-use crate::isolation::narration::join;
-use crate::isolation::params::{self, WRITTEN_ORDER};
 use hb_components::player::playback::Playback;
+use hb_labs::isolation::params::{self, WRITTEN_ORDER};
 use hb_sim::{Micros, Run};
 
 /// Edits a draft of the schedule. The run changes only when a valid draft is submitted.
@@ -43,12 +42,14 @@ pub(super) fn Editor(
     };
 
     let line_count = move || draft.with(|text| text.split('\n').count());
+    let line_numbers =
+        move || Vec::from_iter((1..=line_count()).map(|line| line.to_string())).join("\n");
     let syntax_id = playback.id("syntax");
 
     view! {
         <div class="isolation-editor">
             <div class="isolation-source">
-                <div aria-hidden="true">{move || join(1..=line_count(), "\n")}</div>
+                <div aria-hidden="true">{line_numbers}</div>
                 <textarea
                     aria-label="Schedule"
                     aria-describedby=playback.id("syntax")

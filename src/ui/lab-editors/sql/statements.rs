@@ -2,30 +2,31 @@
 
 use leptos::prelude::*;
 
+use super::Current;
 use super::editor::Editor;
 use super::versions::Versions;
-use super::{Current, interleave, run_next, status_label};
-use crate::isolation::Isolation;
-use crate::isolation::database::{Failure, Response};
-use crate::isolation::narration::{format_rows, join};
-use crate::isolation::sql::Session;
-use crate::isolation::world::Step;
 use hb_components::dom::storage;
 use hb_components::draw::shape::html;
 use hb_components::hydrate::control_group::ControlGroup;
 use hb_components::layout::figure::FullLabOnly;
-use hb_components::player::figure_config::Figure;
 use hb_components::player::playback::Playback;
+use hb_lab_views::Placement;
+use hb_labs::isolation::sql::Session;
+use hb_labs::isolation::statements::{self, Card, Progress, status_label};
+use hb_labs::isolation::{run_next, start_over};
 
-/// The client's variables, each with what it holds.
-const VARIABLES: [(&str, &str); 2] =
-    [(":sum", "total of the last column"), (":count", "number of rows")];
+/// The CSS grid row of a session's first statement, which is under its heading.
+const FIRST_ROW: usize = 2;
 
 /// Shows each session's statements and their results, or else the editor.
 #[component]
-pub(super) fn Statements(playback: Playback, current: Current) -> impl IntoView {
+pub(super) fn Statements(
+    playback: Playback,
+    placement: Placement,
+    current: Current,
+) -> impl IntoView {
     let is_editing = RwSignal::new(false);
-    let is_workbench = use_context::<Figure>().is_none();
+    let is_workbench = placement == Placement::Workbench;
     let edits = if is_workbench { storage::draft("sql") } else { RwSignal::default() };
     // Reopen the editor if there is a saved draft.
     Effect::new(move |_| is_editing.set(!edits.read_untracked().is_empty()));
@@ -39,11 +40,13 @@ pub(super) fn Statements(playback: Playback, current: Current) -> impl IntoView 
         }
     });
     let toggle_editor = move |_| is_editing.update(|open| *open = !*open);
-    let start_over = move |_| interleave(playback, &[]);
+    let start_over = move |_| playback.accept(&start_over(&playback.whole_run_untracked()));
 
     let sessions = Memo::new(move |_| current.get().world.schedule().sessions());
     let column = move |session| view! { <Column playback current session /> };
-    let notes = move || glossary(&current.get().world);
+    let note = |text: String| html! { <p class="isolation-note">{text}</p> };
+    let notes =
+        move || statements::glossary(&current.get().world).into_iter().map(note).collect_view();
 
     view! {
         <div class="panel isolation">
@@ -82,18 +85,6 @@ pub(super) fn Statements(playback: Playback, current: Current) -> impl IntoView 
     }
 }
 
-/// Explains each variable that the schedule uses.
-fn glossary(world: &Isolation) -> Vec<AnyView> {
-    let mut notes = Vec::new();
-    for (name, meaning) in VARIABLES {
-        if world.schedule().lines.iter().any(|line| line.text.contains(name)) {
-            let note = format!("{name} is the {meaning} from the last SELECT.");
-            notes.push(html! { <p class="isolation-note">{note}</p> }.into_any());
-        }
-    }
-    notes
-}
-
 /// One session. Its only button moves to cover the next statement, so it keeps the focus.
 #[component]
 fn Column(playback: Playback, current: Current, session: Session) -> impl IntoView {
@@ -101,17 +92,17 @@ fn Column(playback: Playback, current: Current, session: Session) -> impl IntoVi
         let world = &current.get().world;
         status_label(world.database(), world.current_transaction(session))
     };
+    let statements = Memo::new(move |_| statements::cards(&current.get().world, session));
+    let rows = move || (FIRST_ROW..).zip(statements.get());
     let next = Memo::new(move |_| {
-        let world = &current.get().world;
-        let (row, line) = grid_rows(world, session)
-            .find(|(_, line)| Some(*line) == world.next_statement(session))?;
-        Some((row, world.schedule().lines[line].text.clone()))
+        rows().find(|(_, card)| card.progress == Progress::Ready).map(|(row, card)| (row, card.sql))
     });
 
-    let cards = move || {
-        let world = &current.get().world;
-        grid_rows(world, session).map(|(row, line)| card(world, row, line)).collect::<Vec<_>>()
+    let run = move |_| {
+        let world = &current.get_untracked().world;
+        playback.accept(&run_next(world, &playback.whole_run_untracked(), session));
     };
+    let cards = move || rows().map(|(row, statement)| card(row, statement)).collect_view();
     let label = move || match next.get() {
         Some((_, sql)) => format!("Run {session}: {sql}"),
         None => format!("Run {session}: unavailable, {}", status()),
@@ -136,7 +127,7 @@ fn Column(playback: Playback, current: Current, session: Session) -> impl IntoVi
                 style=move || format!("grid-row:{}", next.get().map_or(1, |(row, _)| row))
                 aria-label=label
                 aria-disabled=move || next.get().is_none().then_some("true")
-                on:click=move |_| run_next(playback, current, session)
+                on:click=run
             >
                 <span>"Run"</span>
             </button>
@@ -144,38 +135,19 @@ fn Column(playback: Playback, current: Current, session: Session) -> impl IntoVi
     }
 }
 
-/// Pairs each of a session's lines with its CSS grid row. The heading is in row 1.
-fn grid_rows(world: &Isolation, session: Session) -> impl Iterator<Item = (usize, usize)> {
-    (2..).zip(world.schedule().lines_of(session))
-}
-
-/// Renders the schedule's line at `index` in a grid row, with its result if it has been sent.
-fn card(world: &Isolation, row: usize, index: usize) -> AnyView {
-    let line = &world.schedule().lines[index];
-    let sent = (1_usize..).zip(world.steps()).find(|(_, step)| step.statement == index);
-
-    // After a failure, the transaction's `IF` isn't the reason that matters.
-    let is_failure =
-        |step: &Step| step.txn == line.txn && matches!(step.response, Response::Failed(_));
-    let is_skipped = sent.is_some_and(|(_, step)| matches!(step.response, Response::Skipped));
-    let (state, result) = match sent {
-        Some((order, _)) if is_skipped && world.steps().iter().take(order).any(is_failure) => {
-            ("done", "skipped: already failed".to_owned())
-        }
-        Some((_, step)) => result(step),
-        None => ("pending", String::new()),
+/// Renders a statement in a grid row, with its result if it has been sent.
+fn card(row: usize, Card { preamble, sql, order, progress, result }: Card) -> AnyView {
+    let state = match progress {
+        Progress::Pending | Progress::Ready => "pending",
+        Progress::Waiting => "waiting",
+        Progress::Done => "done",
+        Progress::Failed => "failed",
     };
-
-    // A session's later transactions start with their names.
-    let is_first = world.schedule().lines[..index].iter().all(|other| other.txn != line.txn);
-    let name = (is_first && line.txn.index > 0).then(|| format!("-- {}", line.txn));
-    let preamble = name.into_iter().chain(line.preamble.iter().map(|text| format!("{text};")));
-    let preamble: Vec<_> =
-        preamble.map(|text| html! { <small>{text}</small> }.into_any()).collect();
+    let preamble = Vec::from_iter(preamble.into_iter().map(|text| html! { <small>{text}</small> }));
 
     // No-break spaces keep the most common condition on one line.
-    let sql = line.text.replace("WHERE id = ", "WHERE\u{a0}id\u{a0}=\u{a0}");
-    let order = sent.map(|(order, _)| html! { <b>{format!("{order} ")}</b> });
+    let sql = sql.replace("WHERE id = ", "WHERE\u{a0}id\u{a0}=\u{a0}");
+    let order = order.map(|order| html! { <b>{format!("{order} ")}</b> });
     html! {
         <div class="isolation-statement" data-state=state style={format!("grid-row:{row}")}>
             <code translate="no">{preamble}<span>{sql}</span></code>
@@ -183,26 +155,4 @@ fn card(world: &Isolation, row: usize, index: usize) -> AnyView {
         </div>
     }
     .into_any()
-}
-
-/// Returns a statement's CSS state and a short form of its result.
-fn result(step: &Step) -> (&'static str, String) {
-    let (state, text) = match &step.response {
-        Response::Waiting(holders) => {
-            return ("waiting", format!("waiting for {}", join(holders, ", ")));
-        }
-        Response::Rows(rows) => ("done", format_rows(rows)),
-        Response::Changed(1) => ("done", "1 row".to_owned()),
-        Response::Changed(count) => ("done", format!("{count} rows")),
-        Response::Committed => ("done", "committed".to_owned()),
-        Response::RolledBack => ("done", "rolled back".to_owned()),
-        Response::Ignored => ("done", "ignored: already failed".to_owned()),
-        Response::NoTransaction => ("done", "no transaction to end".to_owned()),
-        Response::Skipped => ("done", "skipped: IF is false".to_owned()),
-        Response::Failed(Failure::Deadlock(_)) => ("failed", "deadlock detected".to_owned()),
-        Response::Failed(failure) => ("failed", format!("error {}", failure.sqlstate())),
-    };
-
-    let prefix = if step.resumed { "waited; " } else { "" };
-    (state, format!("{prefix}{text}"))
 }

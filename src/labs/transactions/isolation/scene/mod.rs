@@ -4,7 +4,7 @@ mod layout;
 mod stats;
 #[cfg(test)]
 mod tests;
-mod wording;
+pub(super) mod wording;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
@@ -321,7 +321,7 @@ impl Painter<'_> {
 }
 
 /// Returns the color of a transaction's session.
-fn tone_of(txn: TxnId) -> Tone {
+pub(super) fn tone_of(txn: TxnId) -> Tone {
     match txn.session {
         Session::T1 => Tone::Blue,
         Session::T2 => Tone::Purple,

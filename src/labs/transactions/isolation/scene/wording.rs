@@ -11,7 +11,7 @@ use crate::isolation::params::Example;
 use crate::isolation::sql::{Row, Session, TxnId};
 
 /// Returns the name of a row.
-pub(super) fn row_name(example: Option<Example>, row: &RowName) -> String {
+pub fn row_name(example: Option<Example>, row: &RowName) -> String {
     let noun = match example {
         None => "Row",
         Some(Example::Recheck) => "Item",
@@ -22,7 +22,7 @@ pub(super) fn row_name(example: Option<Example>, row: &RowName) -> String {
 }
 
 /// Returns a transaction's name, with what it's trying to do.
-pub(super) fn task(example: Option<Example>, txn: TxnId) -> String {
+pub fn task(example: Option<Example>, txn: TxnId) -> String {
     let Some(example) = example else { return txn.to_string() };
     let task = match (example, txn.session) {
         (Example::WriteSkew, _) => "withdraw $150",

@@ -18,11 +18,11 @@ use super::moment::Moment;
 use super::node::{BROKER, DATABASE, Message, NO_ORDER, ORDERS, RELAY, SHIPPING};
 
 /// The color of the order service, its database, and the orders in it.
-const SERVICE: Tone = Tone::Blue;
+pub(super) const SERVICE: Tone = Tone::Blue;
 /// The color of messages, and of everything that carries them.
-const MESSAGE: Tone = Tone::Gold;
+pub(super) const MESSAGE: Tone = Tone::Gold;
 /// The color of shipping and what it stores.
-const SHIPMENT: Tone = Tone::Purple;
+pub(super) const SHIPMENT: Tone = Tone::Purple;
 
 /// A cardboard box, seen from one corner.
 const PACKAGE: &str = "M 0 -1 L .9 -.55 L .9 .55 L 0 1 L -.9 .55 L -.9 -.55 Z \
