@@ -12,8 +12,8 @@ impl Outcome {
     /// Says where the order stands, with the cause in the callout.
     pub fn explain(&self, params: &Params) -> Explanation {
         Explanation {
-            headline: headline(&self.standing, params),
-            callout: self.cause.as_ref().map(|cause| callout(cause, params)),
+            headline: headline(self, params),
+            callout: self.cause.as_ref().map(|cause| callout(cause, self.has_unsent_vote, params)),
             // Once the order has ended well, the page reports earlier blocking separately.
             violations: match self.standing {
                 Standing::Split { .. } => &[ATOMICITY],
@@ -24,8 +24,8 @@ impl Outcome {
     }
 }
 
-fn headline(standing: &Standing, params: &Params) -> String {
-    match standing {
+fn headline(outcome: &Outcome, params: &Params) -> String {
+    match &outcome.standing {
         Standing::Split { committed, aborted } => format!(
             "Split outcome: committed at {}, rolled back at {}.",
             params.names(committed),
@@ -34,13 +34,12 @@ fn headline(standing: &Standing, params: &Params) -> String {
         Standing::InDoubt { databases, is_coordinator_down, .. } => {
             let names = params.names(databases);
             let lead = if *is_coordinator_down { "The coordinator is down" } else { "In doubt" };
+            let step = if outcome.has_unsent_vote { "prepared" } else { "voted yes" };
             match databases.len() {
-                1 => {
-                    format!("{lead}: {names} has voted yes and can’t decide. Its row stays locked.")
+                1 => format!("{lead}: {names} has {step} and can’t decide. Its row stays locked."),
+                _ => {
+                    format!("{lead}: {names} have {step} and can’t decide. Their rows stay locked.")
                 }
-                _ => format!(
-                    "{lead}: {names} have voted yes and can’t decide. Their rows stay locked."
-                ),
             }
         }
         Standing::Stopped(databases, status) => {
@@ -71,7 +70,7 @@ const fn past_tense(decision: Decision) -> &'static str {
     }
 }
 
-fn callout(cause: &Cause, params: &Params) -> String {
+fn callout(cause: &Cause, has_unsent_vote: bool, params: &Params) -> String {
     let name = |node: &NodeId| capitalize(&params.name(*node));
     match cause {
         Cause::WrongGuess(_, guess, GuessSource::Operator) => {
@@ -91,6 +90,12 @@ fn callout(cause: &Cause, params: &Params) -> String {
             "Each side assumed that the other had crashed, and decided alone.".to_owned()
         }
         Cause::TakingOver => "Checkout is silent, so a database takes over.".to_owned(),
+        Cause::Blocked(Blocker::NobodyKnows) | Cause::Silence if has_unsent_vote => {
+            "A prepared database must wait for checkout. Its row stays locked.".to_owned()
+        }
+        Cause::LockSurvives if has_unsent_vote => {
+            "“Prepared” survives a crash. The row stays locked until recovery.".to_owned()
+        }
         Cause::Blocked(blocker) => format!("{} The rows stay locked.", describe_blocker(*blocker)),
         Cause::LeftBehind(node) => {
             format!("{} hasn’t learned an outcome, so its row stays locked.", name(node))

@@ -16,7 +16,7 @@ pub enum Stage {
     Working,
     /// It has locked its row, and can still vote no.
     Preparing,
-    /// It has voted yes, and is waiting for the outcome.
+    /// It has prepared, and is waiting for the outcome.
     InDoubt,
     /// It also knows that every vote was yes (3PC).
     PreCommitted,
@@ -63,6 +63,8 @@ pub struct Past {
     /// Whether it decided the outcome in the coordinator's place (3PC).
     pub took_over: bool,
     pub voted_no: bool,
+    /// Whether it has sent a yes vote. A crash can leave it prepared without one.
+    pub voted_yes: bool,
     /// Why it last found that it couldn't decide, if it has.
     pub blocker: Option<Blocker>,
 }
@@ -184,6 +186,14 @@ impl Moment {
         exchanges.any(|exchange| matches!(exchange.message, Message::Decide(_)))
     }
 
+    /// Returns whether a database is in doubt although a crash kept it from sending its vote.
+    pub fn has_unsent_vote(&self) -> bool {
+        let participants = self.world.states().filter(|node| node.id != COORDINATOR);
+        participants
+            .zip(&self.databases)
+            .any(|(node, database)| node.state.is_in_doubt() && !database.past.voted_yes)
+    }
+
     /// Returns whether any database is at this stage.
     pub fn any_at(&self, stage: Stage) -> bool {
         self.databases.iter().any(|database| database.stage == stage)
@@ -250,6 +260,7 @@ impl Past {
             }
             NoteKind::NoMajority(_) => self.blocker = Some(Blocker::NoMajority),
             NoteKind::AwaitingSurvivor => self.blocker = Some(Blocker::NoSurvivor),
+            NoteKind::VotedYes => self.voted_yes = true,
             NoteKind::VotedNo | NoteKind::RolledBackBeforeVote(_) => self.voted_no = true,
             _ => {}
         }

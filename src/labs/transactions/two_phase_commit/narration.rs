@@ -188,7 +188,7 @@ impl Note {
 
         match state {
             TxnState::Prepared | TxnState::PreCommitted => {
-                "has voted yes and can’t change its vote"
+                "has prepared, so it can no longer vote no"
             }
             TxnState::Committed | TxnState::Aborted => {
                 "already knows the outcome, so it isn’t in doubt"

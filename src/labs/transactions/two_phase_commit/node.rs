@@ -58,7 +58,7 @@ impl TxnState {
         }
     }
 
-    /// Returns whether the node voted yes and does not know the outcome.
+    /// Returns whether the node has prepared and does not know the outcome.
     pub const fn is_in_doubt(self) -> bool {
         matches!(self, Self::Prepared | Self::PreCommitted)
     }

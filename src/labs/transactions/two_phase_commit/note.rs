@@ -73,7 +73,7 @@ pub enum NoteKind {
     ConflictingOutcome(Decision),
     /// The recovering participant found a final state in its log.
     RecoveredOutcome(TxnState),
-    /// The recovering participant's log shows only that it voted yes.
+    /// The recovering participant's log shows only that it prepared.
     RecoveredInDoubt,
     /// The in-doubt node asked these nodes for the outcome.
     InquirySent(Vec<NodeId>),

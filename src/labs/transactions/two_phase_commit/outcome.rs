@@ -16,6 +16,8 @@ type CommitHistory = History<Cluster<TwoPhaseCommit>>;
 pub struct Outcome {
     pub standing: Standing,
     pub cause: Option<Cause>,
+    /// Whether a database crashed between logging “prepared” and voting, and is still in doubt.
+    pub has_unsent_vote: bool,
 }
 
 /// Where the order stands.
@@ -25,7 +27,7 @@ pub enum Standing {
         committed: Vec<NodeId>,
         aborted: Vec<NodeId>,
     },
-    /// These running databases voted yes, and don't know the decision.
+    /// These running databases have prepared, and don't know the decision.
     InDoubt {
         databases: Vec<NodeId>,
         is_coordinator_down: bool,
@@ -61,7 +63,7 @@ pub enum Cause {
     LeftBehind(NodeId),
     /// A database is in doubt, and the coordinator is down or cut off from it.
     Silence,
-    /// A database crashed after it logged its yes vote.
+    /// A database crashed after it logged “prepared.”
     LockSurvives,
     TookOver(NodeId),
     Guess {
@@ -112,7 +114,7 @@ impl Outcome {
                 .or_else(|| coordinator_decision(history, at, &moment))
                 .or_else(|| phase(&moment)),
         };
-        Self { standing, cause }
+        Self { standing, cause, has_unsent_vote: moment.has_unsent_vote() }
     }
 }
 

@@ -280,7 +280,7 @@ fn participant_can_abort_only_before_voting() {
     }
 
     let late = "scenario=commit;do=16ms:say-no:n3;at=end";
-    check_transcript(late, &["has voted yes and can’t change its vote"], &["votes no"]);
+    check_transcript(late, &["has prepared, so it can no longer vote no"], &["votes no"]);
     check(late, [(30, COMMIT), (45, COMMIT), (45, COMMIT), (45, COMMIT)]);
 }
 
@@ -448,4 +448,18 @@ fn a_database_that_never_prepared_acknowledges_an_abort() {
 fn a_read_only_order_has_no_commit_to_recover() {
     let history = simulate("scenario=commit;read-only=3;do=30ms:crash:n1,40ms:restart:n1");
     assert!(!history.transcript().contains("its log says"));
+}
+
+#[test]
+fn a_vote_that_a_crash_prevented_is_not_reported() {
+    // Inventory crashes while it flushes “prepared,” and the record survives.
+    let link = "scenario=commit;databases=1;do=12ms:crash:n2,20ms:crash:n1,30ms:restart:n2";
+    assert!(!simulate(link).transcript().contains("votes yes"));
+
+    for at in ["13ms", "31ms", "end"] {
+        let explanation = explanation_of(&format!("{link};at={at}"));
+        let text = format!("{} {}", explanation.headline, explanation.callout.unwrap());
+        assert!(!text.contains("yes") && text.to_lowercase().contains("prepared"), "{text}");
+    }
+    assert!(explanation_of("scenario=in-doubt;at=end").headline.contains("have voted yes"));
 }
