@@ -46,6 +46,15 @@ fn headline(outcome: &Outcome, params: &Params) -> String {
             let end = if *status == Status::Paused { "the pause ends" } else { "restart" };
             format!("The order’s rows in {} are unavailable until {end}.", params.names(databases))
         }
+        Standing::NothingWritten => {
+            "All databases only read, so nothing changed and no row is locked.".to_owned()
+        }
+        Standing::Finished(decision) if outcome.has_read_only_vote => {
+            format!(
+                "All databases with changes {}, and all locks are released.",
+                past_tense(*decision)
+            )
+        }
         Standing::Finished(decision) => {
             format!("{} everywhere, and all locks are released.", capitalize(past_tense(*decision)))
         }
@@ -53,7 +62,8 @@ fn headline(outcome: &Outcome, params: &Params) -> String {
             let verb = past_tense(*decision);
             let reason =
                 if *was_coordinator_down { " because the coordinator was down" } else { "" };
-            format!("All databases {verb}. Rows were locked for {locked_ms} ms{reason}.")
+            let scope = if outcome.has_read_only_vote { " with changes" } else { "" };
+            format!("All databases{scope} {verb}. Rows were locked for {locked_ms} ms{reason}.")
         }
         Standing::Voting(databases) => {
             format!("{} can still vote no.", capitalize(&params.names(databases)))

@@ -18,6 +18,8 @@ pub struct Outcome {
     pub cause: Option<Cause>,
     /// Whether a database crashed between logging “prepared” and voting, and is still in doubt.
     pub has_unsent_vote: bool,
+    /// Whether a database has voted read-only, and so neither commits nor rolls back.
+    pub has_read_only_vote: bool,
 }
 
 /// Where the order stands.
@@ -37,6 +39,8 @@ pub enum Standing {
     Stopped(Vec<NodeId>, Status),
     /// Every database has finished.
     Finished(Decision),
+    /// The order has ended, and every database voted read-only.
+    NothingWritten,
     /// Every database has finished, but one was blocked first.
     Unblocked {
         decision: Decision,
@@ -114,7 +118,12 @@ impl Outcome {
                 .or_else(|| coordinator_decision(history, at, &moment))
                 .or_else(|| phase(&moment)),
         };
-        Self { standing, cause, has_unsent_vote: moment.has_unsent_vote() }
+        Self {
+            standing,
+            cause,
+            has_unsent_vote: moment.has_unsent_vote(),
+            has_read_only_vote: moment.any_at(Stage::ReadOnly),
+        }
     }
 }
 
@@ -144,7 +153,10 @@ impl Standing {
         let voting =
             ids(moment, |database| matches!(database.stage, Stage::Working | Stage::Preparing));
         let is_logging = |node: &Node| node.pending_write.and_then(TxnState::outcome).is_some();
+        let is_read_only =
+            moment.databases.iter().all(|database| database.stage == Stage::ReadOnly);
         match agreement::final_outcome(world) {
+            Some(_) if is_read_only => Self::NothingWritten,
             Some(decision) if was_blocked => Self::Unblocked {
                 decision,
                 locked_ms: locks::longest_lock_ms(&locks::timelines(history), at),

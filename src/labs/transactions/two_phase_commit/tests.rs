@@ -463,3 +463,17 @@ fn a_vote_that_a_crash_prevented_is_not_reported() {
     }
     assert!(explanation_of("scenario=in-doubt;at=end").headline.contains("have voted yes"));
 }
+
+#[test]
+fn a_read_only_database_is_not_said_to_commit_or_roll_back() {
+    for (settings, start) in [
+        ("commit", "Committed everywhere"),
+        ("commit;read-only=1", "All databases with changes committed,"),
+        ("commit;read-only=1;no-voter=inventory", "All databases with changes rolled back,"),
+        ("recovery;read-only=1", "All databases with changes committed."),
+        ("commit;read-only=3", "All databases only read"),
+    ] {
+        let headline = explanation_of(&format!("scenario={settings};at=end")).headline;
+        assert!(headline.starts_with(start), "{settings}: {headline}");
+    }
+}
