@@ -110,7 +110,7 @@ const SCENARIOS: &[Scenario] = &[
         .run("saga=checkout;jitter=0%;t3=rejects;c2=fails")
         .prompt(
             "Shipping rejects the order, and every refund attempt fails. See what is left \
-             uncompensated. Then select payment, repair the refund, and retry manually.",
+             uncompensated. Then select “Repair and retry,” as an operator would.",
         ),
     Scenario::new("last-item", "Race for the last item")
         .run("saga=checkout;jitter=0%;stock=1;second-order=30ms;t3=rejects-first")

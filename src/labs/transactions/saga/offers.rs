@@ -2,14 +2,19 @@
 
 use hb_lab_views::{Frame, Placement};
 use hb_sim::protocol::{Cluster, faults};
-use hb_sim::{ActionTarget, Offer, Run, World, offer};
+use hb_sim::{ActionTarget, Micros, Offer, Run, World, offer};
 
 use super::declaration::{FAIL_UNDO, ORDER, REDRIVE, REJECT, REPAIR};
 use super::orders::{self, SagaStatus};
-use super::params::{FailingService, Params, REJECTED_STEP, STEP_KEYS, SagaKind, StepBehavior};
+use super::params::{
+    COMPENSATION_KEYS, CompensationBehavior, FailingService, Params, REJECTED_STEP, STEP_KEYS,
+    SagaKind, StepBehavior,
+};
 use super::protocol::{CLIENT, service_node, step_of};
 use super::service::{Record, Service};
 use super::{Operation, Saga};
+
+const REPAIR_AND_RETRY: &str = "Repair and retry";
 
 /// Returns the offers for a selection, with the lab's own first.
 pub(super) fn offers(world: &Cluster<Saga>, run: &Run, selection: ActionTarget) -> Vec<Offer> {
@@ -17,7 +22,8 @@ pub(super) fn offers(world: &Cluster<Saga>, run: &Run, selection: ActionTarget) 
         ActionTarget::World => {
             let refusal =
                 Offer::refuse(&REDRIVE, "No running service has anything stuck to retry.");
-            return vec![another_order(world), manual_retry(world).unwrap_or(refusal)];
+            let rescue = rescue(world, run).unwrap_or(refusal);
+            return vec![another_order(world), rescue.labeled(REPAIR_AND_RETRY)];
         }
         ActionTarget::Node(node) => node,
         _ => return offer::standard(run, selection),
@@ -56,7 +62,64 @@ fn another_order(world: &Cluster<Saga>) -> Offer {
 /// Offers a retry at the first node that has given up on something.
 fn manual_retry(world: &Cluster<Saga>) -> Option<Offer> {
     let mut retries = world.node_ids().map(|node| Offer::act(&REDRIVE, ActionTarget::Node(node)));
-    retries.find(|retry| retry.action(world.now()).is_some_and(|action| world.can_apply(&action)))
+    retries.find(|retry| has_effect(world, retry))
+}
+
+fn has_effect(world: &Cluster<Saga>, offer: &Offer) -> bool {
+    offer.action(world.now()).is_some_and(|action| world.can_apply(&action))
+}
+
+/// Offers what a stalled saga needs: the repair of a compensation, a manual retry, or both.
+fn rescue(world: &Cluster<Saga>, run: &Run) -> Option<Offer> {
+    let Some(service) = orders::services(world).find(|service| is_failing_to_undo(world, service))
+    else {
+        return manual_retry(world);
+    };
+
+    // While it has retries left, the next one succeeds by itself.
+    Some(repair_and_retry(world, run, service).unwrap_or_else(|| repair(service)))
+}
+
+/// Returns whether a service has failed a compensation, and will until it's repaired.
+fn is_failing_to_undo(world: &Cluster<Saga>, service: &Service) -> bool {
+    service.cannot_compensate(world.protocol().params())
+        && service.records.values().any(|record| record.undo_attempts > record.undone)
+}
+
+fn repair(service: &Service) -> Offer {
+    Offer::act(&REPAIR, ActionTarget::Node(service_node(service.step)))
+}
+
+/// Shows the result of both of an operator's steps, if a service's compensation is out of retries.
+fn repair_and_retry(world: &Cluster<Saga>, run: &Run, service: &Service) -> Option<Offer> {
+    let repair = repair(service);
+    if !is_failing_to_undo(world, service) || !has_effect(world, &repair) {
+        return None;
+    }
+
+    let at = world.now().next();
+    let actions = [repair.action(at)?, manual_retry(world)?.action(at.next())?];
+    let mut rescued = Run { cursor: Micros::END, ..run.clone() };
+    let has_room = actions.into_iter().all(|action| rescued.add_action(action));
+    has_room.then(|| Offer::show(REDRIVE.id, REPAIR_AND_RETRY, rescued))
+}
+
+/// Returns the ways to get a service working again. `undo` is what its compensation is called.
+fn repairs(world: &Cluster<Saga>, run: &Run, service: &Service, undo: &str) -> Vec<Offer> {
+    if let Some(both) = repair_and_retry(world, run, service) {
+        return vec![both, repair(service).labeled("Repair only")];
+    }
+
+    let params = world.protocol().params();
+    let is_booking = params.kind == SagaKind::Booking;
+    let label = match service.step_behavior(params) {
+        StepBehavior::Succeeds => format!("Repair the {undo}"),
+        StepBehavior::Rejects if is_booking && !service.cannot_compensate(params) => {
+            "Restock".to_owned()
+        }
+        _ => REPAIR.label.to_owned(),
+    };
+    vec![repair(service).labeled(label)]
 }
 
 fn for_service(world: &Cluster<Saga>, run: &Run, service: &Service) -> Vec<Offer> {
@@ -65,16 +128,11 @@ fn for_service(world: &Cluster<Saga>, run: &Run, service: &Service) -> Vec<Offer
     let is_booking = params.kind == SagaKind::Booking;
     let undo = if service.price(params) > 0 { "refund" } else { "compensation" };
 
-    let repair = match service.step_behavior(params) {
-        StepBehavior::Succeeds => format!("Repair the {undo}"),
-        StepBehavior::Rejects if is_booking && !service.cannot_compensate(params) => {
-            "Restock".to_owned()
-        }
-        _ => REPAIR.label.to_owned(),
-    };
-    let mut offers = vec![Offer::act(&REPAIR, selection).labeled(repair)];
+    let mut offers = repairs(world, run, service, undo);
     if service.is_repaired() {
         offers.extend(manual_retry(world));
+    } else {
+        offers.push(Offer::act(&REDRIVE, selection));
     }
 
     let reject = if is_booking { "Sell out" } else { REJECT.label };
@@ -86,14 +144,29 @@ fn for_service(world: &Cluster<Saga>, run: &Run, service: &Service) -> Vec<Offer
     }
 
     if service.can_break(Operation::Compensate, params) {
-        let offer = if is_ahead(world, service, |record| record.undone > 0) {
-            Offer::act(&FAIL_UNDO, selection)
+        let label = format!("Fail the {undo}");
+        if is_ahead(world, service, |record| record.undone > 0) {
+            offers.push(Offer::act(&FAIL_UNDO, selection).labeled(label));
+        } else if service.compensations() > 0 {
+            offers.extend(replay_failing_undo(run, service.step, format!("{label} in a replay")));
         } else {
-            Offer::refuse(&FAIL_UNDO, "It has nothing left to undo. Go back in the run first.")
-        };
-        offers.push(offer.labeled(format!("Fail the {undo}")));
+            let reason = "It has had nothing to undo. Make a later step fail first.";
+            offers.push(Offer::refuse(&FAIL_UNDO, reason).labeled(label));
+        }
     }
     offers
+}
+
+/// Offers a replay in which a step's compensation fails, without the repairs that would end that.
+fn replay_failing_undo(run: &Run, step: u8, label: String) -> Option<Offer> {
+    let key = *COMPENSATION_KEYS.get(usize::from(step).checked_sub(1)?)?;
+    let service = ActionTarget::Node(service_node(step));
+
+    let mut replay = run.with(key, CompensationBehavior::Fails);
+    replay
+        .actions
+        .retain(|action| action.on != service || ![REPAIR.id, FAIL_UNDO.id].contains(&action.kind));
+    Some(Offer::rerun(key.id(), label, replay))
 }
 
 /// Returns whether an unfinished order may still ask a service for an operation.
@@ -123,9 +196,8 @@ fn toggle_failure(mut run: Run, step: u8) -> Run {
 #[cfg(test)]
 mod tests {
     use hb_lab_views::Context;
-    use hb_sim::Micros;
     use hb_sim::offer::Effect;
-    use hb_test_support::assert_scene_fits;
+    use hb_test_support::{accept, assert_scene_fits, offers_at};
 
     use super::*;
     use crate::saga::{LAB, scene};
@@ -135,52 +207,59 @@ mod tests {
     const FLIGHT: ActionTarget = ActionTarget::Node(3);
     const HOTEL: ActionTarget = ActionTarget::Node(4);
 
-    /// Accepts the offer with this label at `at`, or at the end of the run if that comes first.
-    fn choose(run: &mut Run, at: Micros, selection: ActionTarget, label: &str) {
-        let history = (run.lab.engine.history)(run);
-        let at = at.min(history.end());
-        let offers = history.offers(run, at, selection);
-
-        let offer = offers.iter().find(|offer| offer.label == label).unwrap();
-        run.add_action(offer.action(at.next()).unwrap());
-    }
-
     fn callout(run: &Run) -> String {
         (LAB.engine.history)(run).explain(Micros::END).unwrap().callout.unwrap()
     }
 
-    /// With two selections and “go back,” this takes six taps.
     #[test]
-    fn a_refund_fails_and_completes_after_a_repair() {
-        for link in ["scenario=no-car", "scenario=choreography"] {
-            for service in [FLIGHT, HOTEL] {
-                let mut run = parse_run(link);
-                let rewound = Micros(simulate(link).end().0 / 4).rounded();
-                choose(&mut run, rewound, service, "Fail the refund");
-                assert!(callout(&run).ends_with("needs a repair."));
+    fn a_finished_refund_can_be_failed_and_then_repaired_in_one_step() {
+        for scenario in ["no-car", "choreography"] {
+            for (service, operator) in [(FLIGHT, FLIGHT), (HOTEL, ActionTarget::World)] {
+                let finished = parse_run(&format!("scenario={scenario};at=end"));
+                let stuck = accept(&finished, service, "Fail the refund in a replay");
+                assert!(callout(&stuck).ends_with("needs a repair."));
 
-                choose(&mut run, Micros::END, service, "Repair the refund");
-                assert!(callout(&run).ends_with("needs a manual retry."));
+                let rescued = accept(&stuck, operator, "Repair and retry");
+                assert!(callout(&rescued).ends_with("was repaired, then retried by hand."));
+                assert_eq!(LAB.engine.metric(&rescued, "net-charges"), Some(0));
+                assert_scene_fits(&rescued, scene::draw);
 
-                choose(&mut run, Micros::END, ActionTarget::World, "Retry manually");
-                assert!(callout(&run).ends_with("was repaired, then retried by hand."));
-                assert_eq!(LAB.engine.metric(&run, "net-charges"), Some(0));
-                assert_scene_fits(&run, scene::draw);
+                let stuck_again = accept(&rescued, service, "Fail the refund in a replay");
+                assert!(callout(&stuck_again).ends_with("needs a repair."));
             }
         }
     }
 
     #[test]
+    fn a_repair_alone_leaves_a_refund_stuck() {
+        for scenario in ["no-car", "choreography"] {
+            let start = parse_run(&format!("scenario={scenario};at=20ms"));
+            let repaired = accept(&accept(&start, HOTEL, "Fail the refund"), HOTEL, "Repair only");
+            assert!(callout(&repaired).ends_with("needs a manual retry."));
+
+            let retried = accept(&repaired, HOTEL, "Retry manually");
+            assert_eq!(LAB.engine.metric(&retried, "net-charges"), Some(0));
+            assert_eq!(accept(&repaired, ActionTarget::World, "Repair and retry"), retried);
+        }
+    }
+
+    #[test]
+    fn a_repair_before_the_last_retry_is_enough() {
+        let retrying = parse_run("scenario=stuck-refund;at=150ms");
+        let repaired = accept(&retrying, ActionTarget::World, "Repair and retry");
+        assert_eq!(repaired.actions.len(), 1);
+        assert_eq!(LAB.engine.metric(&repaired, "net-charges"), Some(0));
+    }
+
+    #[test]
     fn a_service_sells_out_at_the_playhead() {
-        let mut run = parse_run("scenario=no-car");
-        choose(&mut run, Micros::ZERO, HOTEL, "Sell out");
+        let run = accept(&parse_run("scenario=no-car;at=0ms"), HOTEL, "Sell out");
         assert_eq!(callout(&run), "Hotel sold out, so earlier steps are undone.");
     }
 
     #[test]
-    fn a_fault_that_comes_too_late_is_replayed_or_refused() {
-        let run = parse_run("scenario=no-car");
-        let offers = (LAB.engine.history)(&run).offers(&run, Micros::END, HOTEL);
+    fn a_committed_saga_can_be_replayed_but_has_no_refund_to_fail() {
+        let offers = offers_at(&parse_run("scenario=no-car;t3=succeeds;at=end"), HOTEL);
         assert!(matches!(offers[0].effect, Effect::Rerun(_)));
         assert!(matches!(offers[1].effect, Effect::Refuse(_)));
     }

@@ -450,4 +450,4 @@ pub(super) fn forced_value(config: &Config, parameter: &Parameter) -> Option<For
 /// The parameters that control each step's behavior, in step order.
 pub(super) const STEP_KEYS: [Param<StepBehavior>; 5] = [T1, T2, T3, T4, T5];
 /// The parameters that control each compensation's behavior, in step order.
-const COMPENSATION_KEYS: [Param<CompensationBehavior>; 4] = [C1, C2, C3, C4];
+pub(super) const COMPENSATION_KEYS: [Param<CompensationBehavior>; 4] = [C1, C2, C3, C4];
