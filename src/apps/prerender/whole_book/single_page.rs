@@ -128,14 +128,6 @@ fn split_url(url: &str) -> Option<(&str, &str)> {
 
 /// Returns `html` without interactive controls or comments.
 pub fn without_controls(html: &str) -> String {
-    // These buttons are the lines of a code listing, so keep their content.
-    let html = html::edit(html, ".code-line > button", |line| {
-        for name in ["type", "aria-label", "aria-pressed"] {
-            line.remove_attribute(name);
-        }
-        Ok(line.set_tag_name("div")?)
-    });
-
     let settings = RewriteStrSettings::new()
         .append_element_content_handler(element!(CONTROLS, |control| {
             control.remove();
@@ -145,7 +137,7 @@ pub fn without_controls(html: &str) -> String {
             comment.remove();
             Ok(())
         }));
-    html::rewrite(&html, settings)
+    html::rewrite(html, settings)
 }
 
 #[cfg(test)]
@@ -194,12 +186,6 @@ mod tests {
              aria-label=\"source 3: Lamport, 1978\">3</a>.",
             "<a href=\"book/#source--lamport1978\" aria-label=\"source 40: Lamport, 1978\">40</a>.",
         );
-    }
-
-    #[test]
-    fn keeps_code_listings() {
-        let html = r#"<li class="code-line"><button type="button">commit()</button></li>"#;
-        assert_eq!(without_controls(html), r#"<li class="code-line"><div>commit()</div></li>"#);
     }
 
     #[test]
