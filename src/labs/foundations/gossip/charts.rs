@@ -7,7 +7,7 @@ use std::sync::Arc;
 use hb_diagram::scene::{Canvas, Dot, Mark, Scene, Stat, Tone};
 use hb_lab_views::Frame;
 use hb_lab_views::chart::{Axis, Chart, LegendEntry, add_legend};
-use hb_sim::prose::{format_metric, format_thousands};
+use hb_sim::prose::format_thousands;
 use hb_sim::{capitalize, join_names};
 
 use super::world::format_rounds;
@@ -28,7 +28,7 @@ pub(super) fn draw(frame: &Frame<'_, Gossip>, canvas: Canvas) -> Scene {
 
     let lengths = epidemics.iter().map(|epidemic| epidemic.last_round().number);
     let rounds = lengths.fold(MIN_ROUNDS, u32::max);
-    let x = Axis::linear("Round", 0.0..=rounds.into(), format_metric);
+    let x = Axis::linear("Round", 0.0..=rounds.into(), |round| round.to_string());
     let chart = Chart::new(area, x, nodes_axis(world.epidemic().params.nodes));
     chart.add_axes(&mut scene, "axes");
 
@@ -101,13 +101,12 @@ fn line_of(mode: GossipMode) -> LegendEntry {
     }
 }
 
+#[expect(clippy::cast_possible_truncation, reason = "the ticks are small whole numbers")]
 fn nodes_axis(nodes: u32) -> Axis {
     let powers = successors(Some(1), |power| Some(power * 10)).take_while(|power| *power <= nodes);
-    Axis::logarithmic(
-        "Nodes without v2, in one run of each mode",
-        ZERO..=nodes.into(),
-        format_metric,
-    )
+    Axis::logarithmic("Uninformed nodes, in one run of each mode", ZERO..=nodes.into(), |count| {
+        format_thousands(count.round() as u64)
+    })
     .with_ticks(powers.chain([0]).map(f64::from))
 }
 

@@ -38,7 +38,9 @@ pub(super) fn select_event(
     }
 
     let run = frame.run.with(EVENT, scene::event_of_target(target)?);
-    Some(Offer::show(EVENT.id, "Select the event", frame.at_playhead(run)))
+    // Outside the workbench, it goes to the end of the run, as that control does.
+    let run = if frame.placement == Placement::Workbench { frame.at_playhead(run) } else { run };
+    Some(Offer::show(EVENT.id, "Select the event", run))
 }
 
 #[cfg(test)]
@@ -56,7 +58,8 @@ mod tests {
     fn shortcuts(context: &Context) -> Vec<Effect> {
         let frame = context.frame().unwrap();
         let scene = scene::draw(frame.history, frame.at, Canvas::Wide);
-        let offers = scene.targets().iter().filter_map(|target| select_event(&frame, target.id));
+        let offers =
+            scene.targets().iter().filter_map(|target| select_event(&frame, target.subject));
         offers.map(|offer| offer.effect).collect()
     }
 

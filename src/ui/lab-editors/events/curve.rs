@@ -4,7 +4,7 @@ use hb_components::draw::drawing::Point;
 
 use super::diagram::point;
 use super::geometry::Plot;
-use hb_labs::logical_clocks::{LAB, LogicalClocks, ProcessEvent, edit};
+use hb_labs::logical_clocks::{LogicalClocks, ProcessEvent};
 
 /// How far to pull a line at a right angle to get around an event, in pixels, best first.
 const BENDS: [f64; 5] = [0.0, 40.0, -40.0, 70.0, -70.0];
@@ -71,6 +71,7 @@ impl Curve {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use hb_labs::logical_clocks::{LAB, edit};
     use hb_sim::link;
 
     #[test]

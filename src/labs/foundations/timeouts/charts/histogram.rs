@@ -4,7 +4,7 @@ use hb_diagram::scene::{Align, Canvas, Label, Mark, Point, Rect, Scene, Stat, To
 use hb_lab_views::chart::{Axis, Chart, ROW_HEIGHT};
 use hb_lab_views::{Frame, Handle};
 use hb_sim::Micros;
-use hb_sim::prose::{format_metric, format_thousands};
+use hb_sim::prose::format_thousands;
 
 use super::{add_line, latency_chart, line_handle};
 use crate::timeouts::latency::{P99, P999};
@@ -28,8 +28,8 @@ pub fn draw(frame: &Frame<'_, Timeouts>, canvas: Canvas) -> Scene {
     let chart = chart(canvas);
     let mut scene = Scene::new(canvas, description(params, &stats));
     chart.add_axes(&mut scene, "axes");
-    add_bars(&mut scene, &chart, params.timeout, &stats.first_latencies);
     add_outliers(&mut scene, &chart, &stats.first_latencies);
+    add_bars(&mut scene, &chart, params.timeout, &stats.first_latencies);
     add_line(
         &mut scene,
         &chart,
@@ -65,12 +65,12 @@ pub fn handles(frame: &Frame<'_, Timeouts>, canvas: Canvas) -> Vec<Handle> {
     vec![line_handle(&chart(canvas), TIMEOUT, frame.run.config.get(TIMEOUT))]
 }
 
+#[expect(clippy::cast_possible_truncation, reason = "the ticks are small whole numbers")]
 fn chart(canvas: Canvas) -> Chart {
-    let y = Axis::logarithmic(
-        "First attempts by latency, on a log scale",
-        ZERO..=MAX_CALLS,
-        format_metric,
-    );
+    let y =
+        Axis::logarithmic("First attempts by latency, on a log scale", ZERO..=MAX_CALLS, |count| {
+            format_thousands(count.round() as u64)
+        });
     let mut chart = latency_chart(canvas.bounds(), "", y);
     chart.plot.right = canvas.bounds().right - 2.0 * COLUMN_WIDTH - 2.0;
     chart.plot.bottom -= 1.5 * ROW_HEIGHT;
@@ -89,6 +89,10 @@ fn add_bars(scene: &mut Scene, chart: &Chart, timeout: Micros, histogram: &Histo
     scene.add("in time", chart.bars(in_time, Tone::Green));
     let late = bars.map(|(from, to, count)| (from.max(cutoff), to.max(cutoff), count));
     scene.add("late", chart.bars(late, Tone::Red));
+
+    let anchor = chart.point(cutoff, MAX_CALLS).offset(ROW_HEIGHT / 2.0, ROW_HEIGHT / 2.0);
+    let name = Label::new("too late →", anchor, Tone::Red).align(Align::Start);
+    scene.add_first_that_fits("late/name", [name]);
 }
 
 /// Draws labeled bars past the end of the axis, for the requests that no bucket holds.
