@@ -5,7 +5,7 @@ use hb_sim::{Explanation, Micros, capitalize};
 use super::invariants::{ACCURATE, IN_TIME, MAX_DETECTION_TIME};
 use super::outcome::{Outcome, Stage};
 use super::params::{HEARTBEAT_INTERVAL, ONE_MINUTE_LAST_SEQ, send_time};
-use super::trace::{AlarmCause, format_alarms, format_seconds};
+use super::trace::{AlarmCause, format_alarms, format_detection_time, format_seconds};
 
 impl Outcome {
     /// Returns the headline and the callout.
@@ -44,7 +44,7 @@ impl Outcome {
                 "Each new heartbeat resets the monitor’s timer.".to_owned()
             }
             (None, Stage::Detected { elapsed, .. }) if elapsed > MAX_DETECTION_TIME => {
-                let time = format_seconds(elapsed);
+                let time = format_detection_time(elapsed);
                 format!("Detection takes {time}, over the {MAX_DETECTION_TIME} limit.")
             }
             (None, Stage::Detected { had_loss: true, .. }) => {
@@ -59,7 +59,7 @@ impl Outcome {
 
 /// Follows the count of false alarms with how long the detection took.
 fn with_detection(alarms: &str, elapsed: Micros) -> String {
-    let time = format_seconds(elapsed);
+    let time = format_detection_time(elapsed);
     if elapsed == Micros::ZERO {
         format!("{alarms}. The server was already suspected when it crashed.")
     } else if elapsed > MAX_DETECTION_TIME {

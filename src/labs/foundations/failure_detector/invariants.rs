@@ -3,7 +3,7 @@
 use hb_sim::{Micros, Property, Violation, violated};
 
 use super::FailureDetector;
-use super::trace::format_seconds;
+use super::trace::format_detection_time;
 
 /// The ID of the invariant that a live server is never suspected.
 pub(super) const ACCURATE: &str = "accurate";
@@ -35,6 +35,8 @@ fn no_false_alarms(world: &FailureDetector) -> Result<(), Violation> {
 fn detected_in_time(world: &FailureDetector) -> Result<(), Violation> {
     match world.detection_time.filter(|elapsed| *elapsed > MAX_DETECTION_TIME) {
         None => Ok(()),
-        Some(elapsed) => violated(format!("detecting the crash takes {}", format_seconds(elapsed))),
+        Some(elapsed) => {
+            violated(format!("detecting the crash takes {}", format_detection_time(elapsed)))
+        }
     }
 }

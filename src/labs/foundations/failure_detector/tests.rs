@@ -86,3 +86,13 @@ fn each_invariant_can_be_violated() {
     assert_eq!(violations("scenario=one-loss"), [ACCURATE]);
     assert_eq!(violations("scenario=cassandra"), [IN_TIME]);
 }
+
+#[test]
+fn a_barely_late_detection_is_not_rounded_to_the_limit() {
+    let mut links = (0..100).map(|seed| format!("timeout=5400ms;loss=0%;seed={seed};at=end"));
+    let link = links.find(|link| metric(link, Metric::DetectionTime) == 5_002).unwrap();
+
+    let explanation = explanation_of(&link);
+    assert_eq!(explanation.callout.unwrap(), "Detection takes 5.01 s, over the 5 s limit.");
+    assert!(explanation.headline.contains("takes 5.01 s"));
+}

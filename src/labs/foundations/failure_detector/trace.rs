@@ -2,9 +2,13 @@
 
 use super::detector::Detector;
 use super::heartbeats::Heartbeats;
+use super::invariants::MAX_DETECTION_TIME;
 use super::params::{DetectorKind, HEARTBEAT_INTERVAL, Params, send_time};
 use hb_sim::Micros;
 use hb_sim::prose::count_of;
+
+/// A hundredth of a second, in microseconds.
+const HUNDREDTH: u64 = 10_000;
 
 /// Why no heartbeat arrived before a deadline, while the server was alive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -156,12 +160,15 @@ impl DetectorTrace {
 
 /// Formats a time in seconds with up to two decimals, such as `1.52 s`.
 pub fn format_seconds(time: Micros) -> String {
-    /// A hundredth of a second, in microseconds.
-    const HUNDREDTH: u64 = 10_000;
-
     let hundredths = time.plus(Micros(HUNDREDTH / 2)).0 / HUNDREDTH;
     let digits = format!("{}.{:02}", hundredths / 100, hundredths % 100);
     format!("{} s", digits.trim_end_matches('0').trim_end_matches('.'))
+}
+
+/// Like [`format_seconds`], but never rounds a late detection down to the limit.
+pub(super) fn format_detection_time(elapsed: Micros) -> String {
+    let barely_late = MAX_DETECTION_TIME.plus(Micros(HUNDREDTH));
+    format_seconds(if elapsed > MAX_DETECTION_TIME { elapsed.max(barely_late) } else { elapsed })
 }
 
 /// Formats a count of false alarms, such as `1 false alarm`.

@@ -9,7 +9,7 @@ use super::heartbeats::Heartbeats;
 use super::invariants::INVARIANTS;
 use super::outcome::Outcome;
 use super::params::{Params, send_time};
-use super::trace::{DetectorTrace, format_seconds};
+use super::trace::{DetectorTrace, format_detection_time, format_seconds};
 use super::{Metric, offers};
 use hb_sim::{
     ActionTarget, Config, EventClass, Explanation, History, Importance, Lab, Micros, Offer,
@@ -159,7 +159,7 @@ impl World for FailureDetector {
                 "After {} of silence, the monitor permanently suspects the server, {} after the \
                  crash.",
                 format_seconds(self.trace.final_gap().timeout()),
-                format_seconds(elapsed)
+                format_detection_time(elapsed)
             ),
         }
     }

@@ -10,7 +10,7 @@ use hb_sim::{Micros, Run};
 
 use crate::failure_detector::heartbeats::Heartbeats;
 use crate::failure_detector::scene::{MONITOR, SERVER};
-use crate::failure_detector::trace::{format_alarms, format_seconds};
+use crate::failure_detector::trace::{format_alarms, format_detection_time};
 use crate::failure_detector::{DetectorKind, DetectorTrace, FailureDetector, Params};
 
 /// The least time shown after the crash, which holds the axis still as the timeouts change.
@@ -46,7 +46,7 @@ impl Comparison {
     fn describe(&self) -> String {
         let rows = self.traces.each_ref().map(|(kind, trace)| {
             let alarms = format_alarms(trace.false_alarms());
-            let time = format_seconds(trace.detection_time());
+            let time = format_detection_time(trace.detection_time());
             format!("{}: {alarms}, detects the crash in {time}.", kind.label())
         });
         rows.join(" ")
@@ -83,7 +83,7 @@ pub fn summary(frame: &Frame<'_, FailureDetector>) -> String {
         Some((kind, trace)) => format!(
             "Fastest with no false alarms: {}, at {}.",
             kind.label(),
-            format_seconds(trace.detection_time())
+            format_detection_time(trace.detection_time())
         ),
         None => "Every detector raises a false alarm.".to_owned(),
     }
@@ -132,7 +132,7 @@ fn add_results(
     let anchor = Point::new(x, start.y);
     let verb = Label::note("detected in", anchor.offset(0.0, -NAME_RISE));
     scene.add(format!("{key}/detected"), verb.align(Align::Start));
-    let time = Label::new(format_seconds(trace.detection_time()), anchor, Tone::Ink);
+    let time = Label::new(format_detection_time(trace.detection_time()), anchor, Tone::Ink);
     scene.add(format!("{key}/time"), time.align(Align::Start));
 }
 

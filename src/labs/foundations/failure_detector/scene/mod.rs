@@ -16,7 +16,7 @@ use super::FailureDetector;
 use super::moment::{Moment, Truth};
 use super::offers::{MONITOR_NODE, SERVER_NODE, node_name};
 use super::outcome::Outcome;
-use super::trace::format_seconds;
+use super::trace::{format_detection_time, format_seconds};
 
 /// The color of the server and its heartbeats.
 pub(super) const SERVER: Tone = Tone::Purple;
@@ -63,7 +63,7 @@ pub fn stats(history: &History<FailureDetector>, at: Micros) -> Vec<Stat> {
     }
 
     let detection = match moment.detection_time() {
-        Some(elapsed) => format_seconds(elapsed),
+        Some(elapsed) => format_detection_time(elapsed),
         None if moment.is_suspected() => "not final yet".to_owned(),
         None => "not noticed yet".to_owned(),
     };
