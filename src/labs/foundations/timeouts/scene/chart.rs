@@ -16,9 +16,9 @@ const BRACKET_RISE: f64 = 20.0;
 /// The length of the bracket's ends.
 const BRACKET_DEPTH: f64 = 6.0;
 
-/// Draws the timeout, and a histogram of all calls. A phone has room for only their mean.
+/// Names the timeout, and draws a histogram of all calls. A phone has room for only their mean.
 pub(super) fn draw(scene: &mut Scene, layout: Layout, params: &Params, stats: &Stats) {
-    cutoff(scene, layout, params.timeout);
+    cutoff_label(scene, layout, params.timeout);
     if layout.canvas == Canvas::Wide {
         axis(scene, layout);
         late_replies(scene, layout, params, stats);
@@ -60,18 +60,31 @@ fn axis(scene: &mut Scene, layout: Layout) {
     }
 }
 
-/// Draws the timeout as a labeled line through the rows.
-fn cutoff(scene: &mut Scene, layout: Layout, timeout: Micros) {
-    let top = layout.point(timeout, layout.canvas.pick(26.0, 36.0));
-    let server = layout.server().center().y;
-    let reach = layout.bar_height() / 2.0;
-    let mut lines = vec![[top, layout.point(timeout, server - reach)]];
-    if layout.canvas == Canvas::Wide {
-        // The line skips the server's bar, whose text it would cross.
-        lines.push([server + reach, layout.chart().bottom].map(|y| layout.point(timeout, y)));
-    }
-    scene.add("timeout/line", Mark::lines(lines, Tone::Ink).dashed());
+/// Draws the timeout as a line through the rows, with gaps for the labels and bars drawn so far.
+pub(super) fn cutoff_line(scene: &mut Scene, layout: Layout, timeout: Micros) {
+    /// The length of one dash and the space after it.
+    const DASH_PERIOD: f64 = 7.0;
 
+    let top = cutoff_top(layout, timeout);
+    let server_bar = layout.server().center().y - layout.bar_height() / 2.0;
+    let bottom = layout.canvas.pick(server_bar, layout.chart().bottom);
+
+    let dashes = (0..)
+        .map(|index| top.y + f64::from(index) * DASH_PERIOD)
+        .take_while(|y| *y < bottom)
+        .map(|y| Rect::new(top.x, y, 0.0, DASH_PERIOD.min(bottom - y)))
+        .filter(|dash| scene.has_room_for(*dash));
+    let line = Mark::lines(dashes.map(|dash| [dash.top_center(), dash.bottom_center()]), Tone::Ink);
+    scene.add("timeout/line", line.dashed());
+}
+
+fn cutoff_top(layout: Layout, timeout: Micros) -> Point {
+    layout.point(timeout, layout.canvas.pick(26.0, 36.0))
+}
+
+/// Names the timeout, above its line.
+fn cutoff_label(scene: &mut Scene, layout: Layout, timeout: Micros) {
+    let top = cutoff_top(layout, timeout);
     let label = Label::new(format!("Timeout: {timeout}"), top.offset(0.0, -10.0), Tone::Ink);
     let labels = [Align::Middle, Align::Start, Align::End]
         .map(|align| label.clone().size(layout.canvas.pick(13.0, 15.0)).align(align));

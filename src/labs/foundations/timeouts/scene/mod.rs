@@ -38,6 +38,7 @@ pub fn draw(history: &History<Timeouts>, at: Micros, canvas: Canvas) -> Scene {
     if let Some(call) = &slow_call {
         call::draw(&mut scene, layout, call, call_time);
     }
+    chart::cutoff_line(&mut scene, layout, params.timeout);
 
     if let Some(text) = explanation.callout {
         scene.add("callout", Callout::new(&text, layout.callout(), canvas.bounds().width()));

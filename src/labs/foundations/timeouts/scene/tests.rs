@@ -1,5 +1,6 @@
 //! Tests of the scene's layout and of what it claims.
 
+use hb_diagram::scene::Rect;
 use hb_test_support::assert_scene_fits;
 
 use super::*;
@@ -94,4 +95,19 @@ fn a_hedge_is_named_even_between_close_arrows() {
 fn an_unanswered_request_has_no_latency_yet() {
     let scene = draw(&simulate("length=10s"), Micros::from_secs(2), Canvas::Wide);
     assert!(scene.text_of("first/work").unwrap().ends_with("ms so far"));
+}
+
+#[test]
+fn the_timeout_line_crosses_no_label() {
+    let history = simulate("timeout=12ms;length=10s");
+    let scene = draw(&history, history.end(), Canvas::Narrow);
+    assert!(scene.text_of("first/request").is_some());
+
+    let (_, line) = scene.clone().into_elements().find(|(key, _)| key == "timeout/line").unwrap();
+    let (_, path) = line.children[0].attributes.iter().find(|(name, _)| *name == "d").unwrap();
+    let numbers = Vec::from_iter(path.split(['M', 'L', ' ']).flat_map(str::parse::<f64>));
+    assert!(!numbers.is_empty());
+    for &[left, top, right, bottom] in numbers.as_chunks().0 {
+        assert!(scene.has_room_for(Rect { left, top, right, bottom }), "{path}");
+    }
 }
