@@ -18,20 +18,20 @@ impl Outcome<'_> {
 
         Explanation {
             headline: sentences.join(" "),
-            callout: self.finding.map(|finding| callout(finding, self.state.params).to_owned()),
+            callout: self.finding.map(|finding| callout(finding, self.moment.params).to_owned()),
             violations: if self.is_violation { &[KEEPS_UP] } else { &[] },
         }
     }
 
     fn headline(&self) -> String {
-        let state = &self.state;
+        let moment = &self.moment;
         let excess = self.excess();
         if self.finding == Some(Finding::Crashed) {
             let crash = "The server has crashed, so every request fails.";
             return excess.map_or_else(|| crash.to_owned(), |excess| format!("{crash} {excess}"));
         }
 
-        let latency = &state.totals.latency;
+        let latency = &moment.totals.latency;
         let Some((mean, p99)) = latency.mean().zip(latency.quantile(0.99)) else {
             return excess.unwrap_or_else(|| "No responses have been counted yet.".to_owned());
         };
@@ -44,7 +44,7 @@ impl Outcome<'_> {
         match excess {
             None => format!(
                 "{latency} The work itself normally averages {}.",
-                state.params.mean_service_time()
+                moment.params.mean_service_time()
             ),
             Some(excess) if self.critical.started == 0 => format!("{excess} {latency}"),
             Some(excess) => {
@@ -60,7 +60,7 @@ impl Outcome<'_> {
         if self.has_had_burst {
             events.push(format!(
                 "a burst of {}",
-                count_of(u64::from(self.state.params.burst), "request")
+                count_of(u64::from(self.moment.params.burst), "request")
             ));
         }
         if self.was_slow {
@@ -71,8 +71,8 @@ impl Outcome<'_> {
 
     /// Says what became of the requests, if any are backed up, have failed, or are held back.
     fn excess(&self) -> Option<String> {
-        let state = &self.state;
-        let totals = &state.totals;
+        let moment = &self.moment;
+        let totals = &moment.totals;
         let lost = totals.failed() - rejected(totals);
 
         let mut clauses = vec![format!(
@@ -85,9 +85,9 @@ impl Outcome<'_> {
         if lost > 0 {
             clauses.push(format!("{} failed because of a crash", share(lost, totals)));
         }
-        if state.is_backed_up() && totals.started > 0 {
+        if moment.is_backed_up() && totals.started > 0 {
             clauses
-                .push(format!("{} are still queued", format_thousands(state.server.queued as u64)));
+                .push(format!("{} are still queued", format_thousands(moment.server.queued as u64)));
         }
 
         let last = clauses.pop()?;

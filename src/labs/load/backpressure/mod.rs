@@ -10,7 +10,7 @@ mod params;
 #[cfg(test)]
 mod random_tests;
 pub mod scene;
-mod state;
+mod moment;
 #[cfg(test)]
 mod tests;
 mod theory;

@@ -6,12 +6,12 @@ use hb_sim::{History, Micros};
 
 use super::invariants::{KEEPS_UP, MAX_QUEUE};
 use super::params::QueueOrder;
-use super::state::State;
+use super::moment::Moment;
 use super::world::{Backpressure, CRITICAL, LATENCY_TARGET};
 
 /// What has happened by one moment.
 pub(super) struct Outcome<'a> {
-    pub state: State<'a>,
+    pub moment: Moment<'a>,
     /// The high-priority requests so far.
     pub critical: Stats,
     /// Whether the totals include a burst.
@@ -48,60 +48,60 @@ pub(super) enum Finding {
 impl<'a> Outcome<'a> {
     /// Reads the run up to `at`. Returns `None` if it couldn't be simulated.
     pub fn at(history: &'a History<Backpressure>, at: Micros) -> Option<Self> {
-        let state = State::read(history.last(), at)?;
+        let moment = Moment::read(history.last(), at)?;
         let recording = history.last().recording();
         let has_slowed = recording.events_until(at).iter().any(
             |event| matches!(event.change, Change::Fault(FaultKind::Slow(factor)) if factor > 1.0),
         );
-        let is_slow = state.server.faults.iter().any(|fault| matches!(fault, FaultKind::Slow(_)));
+        let is_slow = moment.server.faults.iter().any(|fault| matches!(fault, FaultKind::Slow(_)));
         let counted = Period::so_far(recording, at).times();
 
         Some(Self {
             critical: recording.until(CRITICAL, at),
-            has_had_burst: state.params.burst_at().is_some_and(|start| counted.contains(&start)),
+            has_had_burst: moment.params.burst_at().is_some_and(|start| counted.contains(&start)),
             was_slow: has_slowed && !is_slow,
-            finding: Finding::of(&state),
-            is_violation: state.server.queued as u64 > MAX_QUEUE
+            finding: Finding::of(&moment),
+            is_violation: moment.server.queued as u64 > MAX_QUEUE
                 && history.is_violated(KEEPS_UP, at),
-            state,
+            moment,
         })
     }
 }
 
 impl Finding {
     /// Finds why the queue is as it is, if the recording shows that.
-    pub fn of(state: &State<'_>) -> Option<Self> {
+    pub fn of(moment: &Moment<'_>) -> Option<Self> {
         let has_failed =
-            |failure| state.recent.sum(Scope::Overall, |stats| stats.failed_with(failure)) > 0;
-        let order = match state.params.order {
-            QueueOrder::Priority if state.params.critical == 0 => QueueOrder::Fifo,
+            |failure| moment.recent.sum(Scope::Overall, |stats| stats.failed_with(failure)) > 0;
+        let order = match moment.params.order {
+            QueueOrder::Priority if moment.params.critical == 0 => QueueOrder::Fifo,
             order => order,
         };
 
-        if state.server.fault().is_some() {
+        if moment.server.fault().is_some() {
             Some(Self::Crashed)
-        } else if state.is_backed_up() && state.server.condition().is_some() {
+        } else if moment.is_backed_up() && moment.server.condition().is_some() {
             Some(Self::Slow)
-        } else if state.is_backed_up() {
+        } else if moment.is_backed_up() {
             Some(Self::BackedUp(order))
         } else if has_failed(Failure::Shed) {
             Some(Self::Shed)
         } else if has_failed(Failure::QueueFull) && order == QueueOrder::Priority {
             Some(Self::RejectedByPriority)
         } else if has_failed(Failure::QueueFull) {
-            let is_wait_short = state.latency.is_some_and(|latency| latency < LATENCY_TARGET);
+            let is_wait_short = moment.latency.is_some_and(|latency| latency < LATENCY_TARGET);
             Some(Self::Rejected { is_wait_short })
-        } else if state.is_held_back {
+        } else if moment.is_held_back {
             Some(Self::HeldBack)
         } else {
-            has_spare_capacity(state).then_some(Self::SpareCapacity)
+            has_spare_capacity(moment).then_some(Self::SpareCapacity)
         }
     }
 }
 
-fn has_spare_capacity(state: &State<'_>) -> bool {
-    let workers = f64::from(state.params.workers);
-    let mut intervals = state.recent.series(Scope::Component(state.server.node.component));
-    state.params.total_rate() < state.service_rate()
+fn has_spare_capacity(moment: &Moment<'_>) -> bool {
+    let workers = f64::from(moment.params.workers);
+    let mut intervals = moment.recent.series(Scope::Component(moment.server.node.component));
+    moment.params.total_rate() < moment.service_rate()
         && intervals.any(|stats| stats.succeeded > 0 && stats.average(stats.busy) < workers)
 }

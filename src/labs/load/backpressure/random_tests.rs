@@ -44,7 +44,7 @@ fn check_causes(sample: &Sample<'_, Backpressure>, outcome: &Outcome<'_>) {
     let is_confirmed = match finding {
         Finding::Crashed => sample.has_action("crash"),
         Finding::Slow => sample.has_action("slow"),
-        Finding::BackedUp(_) => outcome.state.server.queued > params.capacity as usize,
+        Finding::BackedUp(_) => outcome.moment.server.queued > params.capacity as usize,
         Finding::Shed => so_far(Scope::Overall).failed_with(Failure::Shed) > 0,
         Finding::RejectedByPriority | Finding::Rejected { .. } => {
             so_far(Scope::Overall).queued.peak >= params.limit.unwrap().into()
@@ -59,6 +59,6 @@ fn check_causes(sample: &Sample<'_, Backpressure>, outcome: &Outcome<'_>) {
 fn check_safety(sample: &Sample<'_, Backpressure>, outcome: &Outcome<'_>) {
     let params = &sample.world.params;
     let ordinary = sample.world.recording().until(ORDINARY, sample.at);
-    assert!(params.limit.is_none_or(|limit| outcome.state.server.queued <= limit as usize));
+    assert!(params.limit.is_none_or(|limit| outcome.moment.server.queued <= limit as usize));
     assert!(params.credits.is_none_or(|credits| ordinary.in_flight.peak <= credits.into()));
 }

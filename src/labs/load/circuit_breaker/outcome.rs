@@ -6,7 +6,7 @@ use hb_sim::{History, Micros};
 
 use super::invariants::NO_CASCADE;
 use super::params::FailureMode;
-use super::state::{Pages, State};
+use super::moment::{Pages, Moment};
 use super::world::{self, PRODUCT, Store, Tier, WEB};
 
 /// How far back the outcome looks to judge whether pages are loading.
@@ -94,13 +94,13 @@ impl Outcome {
     /// Reads the run up to `at`.
     pub fn at(history: &History<Store>, at: Micros) -> Self {
         let store = history.world_at(at);
-        let state = State::read(&store, at);
-        let status = status(&store, &state);
+        let moment = Moment::read(&store, at);
+        let status = status(&store, &moment);
 
         let finding = match status {
             Status::Pending | Status::Unmeasured => None,
             Status::Crashed(_) => Some(Finding::CallerCrashed),
-            _ => rejection(&state).or_else(|| workers(&state)).or_else(|| health(&state)),
+            _ => rejection(&moment).or_else(|| workers(&moment)).or_else(|| health(&moment)),
         };
         let has_queue = matches!(status, Status::Cascade { .. } | Status::Backlog);
         let has_cascaded = history.is_violated(NO_CASCADE, at);
@@ -109,7 +109,7 @@ impl Outcome {
             status,
             finding,
             blocked: world::blocked(&store, PRODUCT),
-            queued: state.queued,
+            queued: moment.queued,
             failed: Period::so_far(store.recording(), at).sum(Scope::Overall, Stats::failed),
             timed_out: world::timeouts(&store),
             has_cascaded,
@@ -129,26 +129,26 @@ fn last_crash(recording: &Recording, at: Micros) -> Option<Tier> {
     })
 }
 
-fn status(store: &Store, state: &State<'_>) -> Status {
+fn status(store: &Store, moment: &Moment<'_>) -> Status {
     let recording = store.recording();
-    let at = state.snapshot.at;
-    let [_, product, delivery] = &state.services;
+    let at = moment.snapshot.at;
+    let [_, product, delivery] = &moment.services;
     let no_date =
         Period::so_far(recording, at).sum(Scope::Overall, |stats| stats.count(Counter::Degraded));
 
-    if let Some(tier) = state.crashed_caller() {
+    if let Some(tier) = moment.crashed_caller() {
         Status::Crashed(tier)
-    } else if state.is_unmeasured() {
+    } else if moment.is_unmeasured() {
         Status::Unmeasured
-    } else if state.queued > 0 && product.is_exhausted() {
+    } else if moment.queued > 0 && product.is_exhausted() {
         let served =
             Period::recent(recording, at, RECENT).sum(Scope::Overall, |stats| stats.succeeded);
         Status::Cascade { is_down: served == 0 }
-    } else if let Some(rate) = state.requests.error_rate().filter(|&rate| rate > 0.0) {
+    } else if let Some(rate) = moment.requests.error_rate().filter(|&rate| rate > 0.0) {
         Status::Failing(rate)
-    } else if state.queued > 0 {
+    } else if moment.queued > 0 {
         Status::Backlog
-    } else if state.requests.succeeded == 0 {
+    } else if moment.requests.succeeded == 0 {
         Status::Pending
     } else if world::has_recovered(recording, at) {
         Status::Recovered { needless: world::needless_rejections(store) }
@@ -162,8 +162,8 @@ fn status(store: &Store, state: &State<'_>) -> Status {
 }
 
 /// Finds a protection that rejects calls. Web's comes first, because it fails whole pages.
-fn rejection(state: &State<'_>) -> Option<Finding> {
-    let [web, product, delivery] = &state.services;
+fn rejection(moment: &Moment<'_>) -> Option<Finding> {
+    let [web, product, delivery] = &moment.services;
 
     // Product passes its own bulkhead's rejections on to web, if it has no fallback.
     let [outer, inner] =
@@ -174,7 +174,7 @@ fn rejection(state: &State<'_>) -> Option<Finding> {
 
     match product.breaker? {
         BreakerState::Open if delivery.failure.is_none() => Some(Finding::StillOpen),
-        BreakerState::Open if state.queued > 0 => Some(Finding::Queueing),
+        BreakerState::Open if moment.queued > 0 => Some(Finding::Queueing),
         BreakerState::Open => Some(Finding::Open),
         BreakerState::HalfOpen => Some(Finding::HalfOpen),
         BreakerState::Closed => None,
@@ -182,8 +182,8 @@ fn rejection(state: &State<'_>) -> Option<Finding> {
 }
 
 /// Finds why workers are or aren't blocked. A defense that fails or holds comes first.
-fn workers(state: &State<'_>) -> Option<Finding> {
-    let [web, product, delivery] = &state.services;
+fn workers(moment: &Moment<'_>) -> Option<Finding> {
+    let [web, product, delivery] = &moment.services;
     let is_hung = delivery.failure == Some(FailureMode::Hung) && product.stuck > 0;
     let has_timeout = product.call.as_ref().is_some_and(|call| call.timeout.is_some());
     let are_all_stuck =
@@ -191,7 +191,7 @@ fn workers(state: &State<'_>) -> Option<Finding> {
 
     if is_hung && product.breaker.is_some() && !has_timeout {
         Some(Finding::NothingToCount)
-    } else if product.attempts.failed_with(Failure::BulkheadFull) > 0 && state.queued == 0 {
+    } else if product.attempts.failed_with(Failure::BulkheadFull) > 0 && moment.queued == 0 {
         Some(Finding::BulkheadHolds)
     } else if is_hung && are_all_stuck {
         Some(Finding::AllStuck)
@@ -199,7 +199,7 @@ fn workers(state: &State<'_>) -> Option<Finding> {
         Some(Finding::Exhausted)
     } else if product.stuck > 0 {
         Some(Finding::Blocking)
-    } else if state.queued > 0 {
+    } else if moment.queued > 0 {
         Some(Finding::Queueing)
     } else {
         (delivery.failure == Some(FailureMode::Down)).then_some(Finding::FailsFast)
@@ -207,18 +207,18 @@ fn workers(state: &State<'_>) -> Option<Finding> {
 }
 
 /// Describes a store that has no fault, and serves every page.
-fn health(state: &State<'_>) -> Option<Finding> {
-    if state.pages() == Pages::Failing
-        || state.services.iter().any(|service| service.failure.is_some())
+fn health(moment: &Moment<'_>) -> Option<Finding> {
+    if moment.pages() == Pages::Failing
+        || moment.services.iter().any(|service| service.failure.is_some())
     {
         return None;
     }
 
-    let changes = world::breaker_changes(state.snapshot.recording, PRODUCT, state.snapshot.at);
+    let changes = world::breaker_changes(moment.snapshot.recording, PRODUCT, moment.snapshot.at);
     if changes.take(2).eq([BreakerState::Closed, BreakerState::HalfOpen]) {
         return Some(Finding::Reclosed);
     }
     let is_idle =
-        state.services.iter().all(|service| 2 * service.busy < u64::from(service.tier.workers));
+        moment.services.iter().all(|service| 2 * service.busy < u64::from(service.tier.workers));
     is_idle.then_some(Finding::Healthy)
 }

@@ -11,23 +11,23 @@ use super::params::Strategy;
 impl Outcome<'_> {
     /// Gives the share of requests that fail, and then the crash or the load behind it.
     pub fn explain(&self) -> Explanation {
-        let state = &self.state;
-        if let Some(period) = &state.unmeasured {
+        let moment = &self.moment;
+        if let Some(period) = &moment.unmeasured {
             let headline =
                 format!("It’s too soon to measure the load {period}, so this is from before.");
             return Explanation::new(headline)
                 .with_callout("These loads are from before the last change.");
         }
-        let Some(error_rate) = state.requests.error_rate() else {
+        let Some(error_rate) = moment.requests.error_rate() else {
             return Explanation::new("No requests have been measured so far.");
         };
 
-        let failures = match state.requests.failed() {
+        let failures = match moment.requests.failed() {
             0 => "no".to_owned(),
             _ => format!("{} of", format::error_rate(error_rate)),
         };
         // After a change, the tail is the old backlog, so it's left out.
-        let p99 = state.requests.latency.quantile(0.99).filter(|_| state.period.change.is_none());
+        let p99 = moment.requests.latency.quantile(0.99).filter(|_| moment.period.change.is_none());
         let latency =
             p99.map(|p99| format!(", and p99 is {}", format::duration(p99))).unwrap_or_default();
 
@@ -44,20 +44,20 @@ impl Outcome<'_> {
 
     /// Names the period or the strategy that the numbers are from.
     fn context(&self) -> String {
-        let state = &self.state;
-        let strategy = format!("With {} sharding", state.strategy.id());
+        let moment = &self.moment;
+        let strategy = format!("With {} sharding", moment.strategy.id());
 
         // “Since Shard B crashed” reads as a cause, so it's only for a fault that had an effect.
         let period = match self.finding {
             Some(Finding::LostSubkey | Finding::Crashed | Finding::Slow) => {
-                state.period.to_string()
+                moment.period.to_string()
             }
-            _ => format!("in the last {}", format::duration(state.requests.duration)),
+            _ => format!("in the last {}", format::duration(moment.requests.duration)),
         };
 
-        match state.period.change.map(|event| event.change) {
+        match moment.period.change.map(|event| event.change) {
             None => strategy,
-            Some(_) if state.params.strategy == Strategy::All => {
+            Some(_) if moment.params.strategy == Strategy::All => {
                 format!("{strategy}, {period}")
             }
             Some(Change::Migrated(_)) => "After resharding".to_owned(),
@@ -66,19 +66,19 @@ impl Outcome<'_> {
     }
 
     fn detail(&self) -> String {
-        let state = &self.state;
-        let Some(busiest) = state.busiest() else { return "None reach a shard.".to_owned() };
+        let moment = &self.moment;
+        let Some(busiest) = moment.busiest() else { return "None reach a shard.".to_owned() };
         let load = format!(
             "{} is at {} of capacity (mean {})",
             busiest.name(),
             percent(busiest.load),
-            percent(state.mean)
+            percent(moment.mean)
         );
 
         match self.finding {
             Some(Finding::LostSubkey) => format!(
                 "Each read of the hot key needs all {} subkeys, so a crashed shard fails them all.",
-                state.params.salt
+                moment.params.salt
             ),
             Some(Finding::Crashed) if busiest.is_throttling => {
                 format!("A crashed shard fails all of its requests, and {load}.")

@@ -11,7 +11,7 @@ mod params;
 mod random_tests;
 pub mod scene;
 mod setup;
-mod state;
+mod moment;
 #[cfg(test)]
 mod tests;
 mod views;

@@ -7,23 +7,23 @@ use hb_sim::{ActionKind, ActionTarget, Offer, Run, cast};
 use super::HotShard;
 use super::declaration::{MOVE, SPLIT};
 use super::params::Strategy;
-use super::state::State;
+use super::moment::Moment;
 
 type World = ServiceWorld<HotShard>;
 
 /// Returns the offers for a selection.
 pub(super) fn offers(world: &World, run: &Run, selection: ActionTarget) -> Vec<Offer> {
     let strategy = world.params.measured_strategy();
-    let state = State::read(&world.params, strategy, world.recording(), world.now());
+    let moment = Moment::read(&world.params, strategy, world.recording(), world.now());
     if selection == ActionTarget::World {
         return vec![
-            on_busiest(world, &state, &SPLIT).labeled("Split the busiest shard"),
-            on_busiest(world, &state, &MOVE).labeled("Move the busiest shard"),
+            on_busiest(world, &moment, &SPLIT).labeled("Split the busiest shard"),
+            on_busiest(world, &moment, &MOVE).labeled("Move the busiest shard"),
         ];
     }
 
     let mut offers = standard(run, selection);
-    if is_idle(&state, selection.node())
+    if is_idle(&moment, selection.node())
         && let Some(split) = offers.iter_mut().find(|offer| offer.id == SPLIT.id)
     {
         *split = Offer::refuse(&SPLIT, "This shard has no traffic to split.");
@@ -31,12 +31,12 @@ pub(super) fn offers(world: &World, run: &Run, selection: ActionTarget) -> Vec<O
     offers
 }
 
-fn on_busiest(world: &World, state: &State<'_>, kind: &ActionKind) -> Offer {
+fn on_busiest(world: &World, moment: &Moment<'_>, kind: &ActionKind) -> Offer {
     if world.is_finished() {
         return Offer::refuse(kind, "The run has ended. Press Replay, and do this while it plays.");
     }
 
-    match state.busiest().filter(|_| state.unmeasured.is_none()) {
+    match moment.busiest().filter(|_| moment.unmeasured.is_none()) {
         None => Offer::refuse(kind, "No shard has a measured load yet. Play a little further."),
         Some(shard) if shard.has_crashed() => {
             Offer::refuse(kind, "The busiest shard has crashed. Restart it first.")
@@ -46,12 +46,12 @@ fn on_busiest(world: &World, state: &State<'_>, kind: &ActionKind) -> Offer {
 }
 
 /// Returns whether a shard is known to get no requests.
-fn is_idle(state: &State<'_>, node: u16) -> bool {
+fn is_idle(moment: &Moment<'_>, node: u16) -> bool {
     // In a comparison, it can have requests under another strategy.
-    state.params.strategy != Strategy::All
-        && state.unmeasured.is_none()
-        && state.requests.started > 0
-        && state.shards.iter().any(|shard| shard.number() == usize::from(node) && shard.load <= 0.0)
+    moment.params.strategy != Strategy::All
+        && moment.unmeasured.is_none()
+        && moment.requests.started > 0
+        && moment.shards.iter().any(|shard| shard.number() == usize::from(node) && shard.load <= 0.0)
 }
 
 #[cfg(test)]

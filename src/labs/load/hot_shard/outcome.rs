@@ -6,14 +6,14 @@ use hb_sim::{History, Micros};
 use super::HotShard;
 use super::invariants::ALL_SERVED;
 use super::params::{Pattern, Strategy};
-use super::state::{Shard, State};
+use super::moment::{Shard, Moment};
 
 /// Above this mean load, an overload is blamed on the number of shards instead of on skew.
 const NEARLY_FULL: f64 = 0.99;
 
 /// What has happened under the measured strategy since the last change.
 pub(super) struct Outcome<'a> {
-    pub state: State<'a>,
+    pub moment: Moment<'a>,
     pub finding: Option<Finding>,
     /// Whether a shard has throttled requests in that time, which violates [`ALL_SERVED`].
     pub is_violation: bool,
@@ -56,23 +56,23 @@ impl<'a> Outcome<'a> {
     pub fn at(history: &'a History<ServiceWorld<HotShard>>, at: Micros) -> Self {
         let world = history.last();
         let strategy = world.params.measured_strategy();
-        let state = State::read(&world.params, strategy, world.recording(), at);
+        let moment = Moment::read(&world.params, strategy, world.recording(), at);
 
-        let is_throttling = state.shards.iter().any(|shard| shard.is_throttling);
+        let is_throttling = moment.shards.iter().any(|shard| shard.is_throttling);
         Self {
-            finding: fault(&state)
-                .or_else(|| spread(&state))
-                .filter(|_| state.unmeasured.is_none()),
+            finding: fault(&moment)
+                .or_else(|| spread(&moment))
+                .filter(|_| moment.unmeasured.is_none()),
             is_violation: is_throttling && history.is_violated(ALL_SERVED, at),
-            state,
+            moment,
         }
     }
 }
 
 /// Finds a fault that requests have run into.
-fn fault(state: &State<'_>) -> Option<Finding> {
-    let any = |test: fn(&Shard) -> bool| state.shards.iter().any(test);
-    let has_fan_out = state.params.salt > 1 && state.hot_read_load() > 0.0;
+fn fault(moment: &Moment<'_>) -> Option<Finding> {
+    let any = |test: fn(&Shard) -> bool| moment.shards.iter().any(test);
+    let has_fan_out = moment.params.salt > 1 && moment.hot_read_load() > 0.0;
 
     if has_fan_out && any(|shard| shard.has_crashed() && shard.hot_load > 0.0) {
         Some(Finding::LostSubkey)
@@ -84,43 +84,43 @@ fn fault(state: &State<'_>) -> Option<Finding> {
 }
 
 /// Classifies the load, once there is any.
-fn spread(state: &State<'_>) -> Option<Finding> {
-    if let Some(shard) = state.busiest().filter(|shard| shard.is_overloaded()) {
-        Some(overload(state, shard))
-    } else if state.shards.iter().any(|shard| shard.is_throttling) {
+fn spread(moment: &Moment<'_>) -> Option<Finding> {
+    if let Some(shard) = moment.busiest().filter(|shard| shard.is_overloaded()) {
+        Some(overload(moment, shard))
+    } else if moment.shards.iter().any(|shard| shard.is_throttling) {
         Some(Finding::FullQueue)
-    } else if state.shards.iter().filter(|shard| shard.hot_load > 0.0).count() > 1 {
+    } else if moment.shards.iter().filter(|shard| shard.hot_load > 0.0).count() > 1 {
         Some(Finding::Salted)
-    } else if state.cached_rate > 0.0 && state.params.has_hot_key() {
+    } else if moment.cached_rate > 0.0 && moment.params.has_hot_key() {
         Some(Finding::Cached)
     } else {
-        state.busiest().map(|_| Finding::WithinCapacity)
+        moment.busiest().map(|_| Finding::WithinCapacity)
     }
 }
 
 /// Finds the part of an overloaded shard's load that is too much for it.
-fn overload(state: &State<'_>, shard: &Shard) -> Finding {
+fn overload(moment: &Moment<'_>, shard: &Shard) -> Finding {
     // A part is to blame if it's too much by itself, or if the rest would fit.
     let is_to_blame = |part: f64| part > 1.0 || shard.load - part <= 1.0;
     if shard.is_busy_with_hot_key() && is_to_blame(shard.hot_load) {
-        let reads = state.hot_read_load();
-        if state.params.salt == 1 {
+        let reads = moment.hot_read_load();
+        if moment.params.salt == 1 {
             return Finding::HotKey;
         }
-        if is_to_blame(reads) || state.params.write_percent == 0 {
+        if is_to_blame(reads) || moment.params.write_percent == 0 {
             return Finding::FanOut;
         }
         if shard.hot_load > 2.0 * reads {
             return Finding::HotSubkey;
         }
     }
-    if state.mean > NEARLY_FULL {
+    if moment.mean > NEARLY_FULL {
         return Finding::TooFewShards;
     }
 
-    let has_unused_range = state.shards.iter().any(|other| other.load <= other.hot_load);
-    let has_first_range = shard.number() == 1 && !state.is_resharded;
-    match (state.strategy, state.params.pattern) {
+    let has_unused_range = moment.shards.iter().any(|other| other.load <= other.hot_load);
+    let has_first_range = shard.number() == 1 && !moment.is_resharded;
+    match (moment.strategy, moment.params.pattern) {
         (Strategy::Range, Pattern::Sequential) if has_unused_range => Finding::NewestKeys,
         (Strategy::Range, Pattern::Tenant) if has_first_range => Finding::Tenant,
         _ => Finding::Uneven,

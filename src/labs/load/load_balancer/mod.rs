@@ -7,7 +7,7 @@ mod invariants;
 mod offers;
 mod outcome;
 mod params;
-mod pool;
+mod moment;
 #[cfg(test)]
 mod random_tests;
 pub mod scene;

@@ -8,7 +8,7 @@ use hb_sim::{History, Micros, cast};
 
 use super::invariants::FEW_ERRORS;
 use super::params::Policy;
-use super::pool::{Pool, Server, Trouble};
+use super::moment::{Pool, Server, Trouble};
 use super::world::{LoadBalancer, SERVER};
 
 /// A failing server attracts requests if it gets more than this multiple of any other's.

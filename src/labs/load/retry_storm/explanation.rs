@@ -7,7 +7,7 @@ use hb_sim::{Explanation, Micros};
 
 use super::invariants::RECOVERS;
 use super::outcome::{Finding, Outcome, Status};
-use super::state::State;
+use super::moment::Moment;
 
 /// From this many requests per second, the last digit would only flicker, so it is rounded off.
 const HIGH_RATE: f64 = 25.0;
@@ -15,8 +15,8 @@ const HIGH_RATE: f64 = 25.0;
 impl Outcome<'_> {
     /// Words the status as the headline, and the finding as the callout.
     pub fn explain(&self) -> Explanation {
-        let mut sentences = vec![headline(self.status, &self.state)];
-        sentences.extend(throttling(&self.state));
+        let mut sentences = vec![headline(self.status, &self.moment)];
+        sentences.extend(throttling(&self.moment));
 
         Explanation {
             headline: sentences.join(" "),
@@ -26,26 +26,26 @@ impl Outcome<'_> {
     }
 }
 
-fn headline(status: Status, state: &State<'_>) -> String {
-    let offered = figure(state, state.requests.started);
-    let goodput = figure(state, state.requests.succeeded);
-    let attempts = figure(state, state.service.started);
+fn headline(status: Status, moment: &Moment<'_>) -> String {
+    let offered = figure(moment, moment.requests.started);
+    let goodput = figure(moment, moment.requests.succeeded);
+    let attempts = figure(moment, moment.service.started);
     let load =
         format!("{offered} requests per second cause {attempts} attempts, and {goodput} succeed");
 
     match status {
         Status::Starting => "No requests have finished yet.".to_owned(),
-        Status::Contention => contention(&state.totals, &attempts),
+        Status::Contention => contention(&moment.totals, &attempts),
         Status::Burst { peak_retries } => format!(
             "At the peak, {} {} arrived within 100 ms. Of {}, {goodput} succeeded and {} failed.",
             format::number(peak_retries),
             if peak_retries == 1.0 { "retry" } else { "retries" },
-            count_of(state.totals.started, "request"),
-            format_thousands(state.totals.failed())
+            count_of(moment.totals.started, "request"),
+            format_thousands(moment.totals.failed())
         ),
-        Status::Interrupted if state.queued() == 0 => "The service is down.".to_owned(),
+        Status::Interrupted if moment.queued() == 0 => "The service is down.".to_owned(),
         Status::Interrupted => {
-            format!("The service is down, with {} queued.", count_of(state.queued(), "request"))
+            format!("The service is down, with {} queued.", count_of(moment.queued(), "request"))
         }
         Status::Down { since_fault: Some(time) } => {
             format!("Still down {} after the fault: {load}.", duration(time))
@@ -65,11 +65,11 @@ fn headline(status: Status, state: &State<'_>) -> String {
 }
 
 /// Accounts for the attempts that never reach the service, if there are any.
-fn throttling(state: &State<'_>) -> Option<String> {
-    let attempts = match state.throttled() {
+fn throttling(moment: &Moment<'_>) -> Option<String> {
+    let attempts = match moment.throttled() {
         0 => return None,
-        count if state.is_burst => count_of(count, "attempt"),
-        count => format!("{} attempts per second", figure(state, count)),
+        count if moment.is_burst => count_of(count, "attempt"),
+        count => format!("{} attempts per second", figure(moment, count)),
     };
     Some(format!("Throttling keeps {attempts} from being sent."))
 }
@@ -121,11 +121,11 @@ const fn callout(finding: Finding) -> &'static str {
 }
 
 /// Formats a count of attempts as a rate, or as a total in a burst.
-pub(super) fn figure(state: &State<'_>, count: u64) -> String {
-    if state.is_burst {
+pub(super) fn figure(moment: &Moment<'_>, count: u64) -> String {
+    if moment.is_burst {
         return format::number(count as f64);
     }
 
-    let rate = state.requests.rate(count);
+    let rate = moment.requests.rate(count);
     format::number(if rate < HIGH_RATE { rate } else { 10.0 * (rate / 10.0).round() })
 }

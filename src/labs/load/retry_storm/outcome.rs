@@ -7,7 +7,7 @@ use hb_sim::{History, Micros};
 use super::invariants::RECOVERS;
 use super::params::{self, Jitter};
 use super::setup::FAULT_START;
-use super::state::State;
+use super::moment::Moment;
 use super::world::{Disruption, World, is_down, outage, peak_retries};
 
 /// The service is degraded if its goodput is below this share of the offered load.
@@ -15,7 +15,7 @@ const HEALTHY_SHARE: f64 = 0.9;
 
 /// What has happened by one moment.
 pub(super) struct Outcome<'a> {
-    pub state: State<'a>,
+    pub moment: Moment<'a>,
     pub status: Status,
     pub finding: Option<Finding>,
     /// Whether the service is down without a fault, and has violated [`RECOVERS`].
@@ -84,41 +84,41 @@ pub(super) enum Finding {
 impl<'a> Outcome<'a> {
     /// Reads the run up to `at`. Returns `None` if it couldn't be simulated.
     pub fn at(history: &'a History<World>, at: Micros) -> Option<Self> {
-        let state = State::read(history.last(), at)?;
-        let status = status(&history.world_at(at), &state);
+        let moment = Moment::read(history.last(), at)?;
+        let status = status(&history.world_at(at), &moment);
 
         // A storm that has kept itself going without a fault isn't blamed on a later one.
         let has_failed_to_recover = history.is_violated(RECOVERS, at);
         let is_lasting_storm =
-            has_failed_to_recover && !state.is_stopped() && trouble(&state) == Some(Finding::Storm);
+            has_failed_to_recover && !moment.is_stopped() && trouble(&moment) == Some(Finding::Storm);
 
         let mut finding =
-            retry_pattern(&state).or_else(|| fault(&state).filter(|_| !is_lasting_storm));
+            retry_pattern(&moment).or_else(|| fault(&moment).filter(|_| !is_lasting_storm));
         // A burst's counts cover the whole run, so they don't say how the service is doing now.
-        if !state.is_burst {
-            finding = finding.or_else(|| trouble(&state)).or_else(|| health(&state, status));
+        if !moment.is_burst {
+            finding = finding.or_else(|| trouble(&moment)).or_else(|| health(&moment, status));
         }
 
         let is_violation = matches!(status, Status::Down { .. }) && has_failed_to_recover;
-        Some(Self { state, status, finding, is_violation })
+        Some(Self { moment, status, finding, is_violation })
     }
 }
 
-fn status(world: &World, state: &State<'_>) -> Status {
-    let at = state.snapshot.at;
-    let latest = state.snapshot.latest(Scope::Overall).filter(|_| state.totals.started > 0);
+fn status(world: &World, moment: &Moment<'_>) -> Status {
+    let at = moment.snapshot.at;
+    let latest = moment.snapshot.latest(Scope::Overall).filter(|_| moment.totals.started > 0);
     let Some(latest) = latest else { return Status::Starting };
 
-    if state.is_contention() {
+    if moment.is_contention() {
         return Status::Contention;
     }
-    if state.is_burst {
+    if moment.is_burst {
         return Status::Burst { peak_retries: peak_retries(world) };
     }
-    if state.is_stopped() {
+    if moment.is_stopped() {
         return Status::Interrupted;
     }
-    if at < FAULT_START && state.totals.error_rate().is_none() {
+    if at < FAULT_START && moment.totals.error_rate().is_none() {
         return Status::Starting;
     }
 
@@ -131,7 +131,7 @@ fn status(world: &World, state: &State<'_>) -> Status {
             _ if latest.succeeded == 0 => Status::Interrupted,
             _ => Status::Degraded,
         }
-    } else if state.requests.goodput() < HEALTHY_SHARE * state.requests.offered() {
+    } else if moment.requests.goodput() < HEALTHY_SHARE * moment.requests.offered() {
         Status::Degraded
     } else {
         Status::Healthy { outage: outage(world) }
@@ -139,80 +139,80 @@ fn status(world: &World, state: &State<'_>) -> Status {
 }
 
 /// Finds retries that multiply through layers, or that follow a burst.
-fn retry_pattern(state: &State<'_>) -> Option<Finding> {
-    if state.retries() == 0 {
+fn retry_pattern(moment: &Moment<'_>) -> Option<Finding> {
+    if moment.retries() == 0 {
         return None;
     }
 
-    let mut counts = vec![state.requests.started];
-    counts.extend(state.proxies.iter().map(|(_, received)| received.started));
-    counts.push(state.calls.started.saturating_sub(state.throttled()));
-    let has_jitter = state.config.get(params::BACKOFF) > Micros::ZERO
-        && state.config.get(params::JITTER) != Jitter::None;
+    let mut counts = vec![moment.requests.started];
+    counts.extend(moment.proxies.iter().map(|(_, received)| received.started));
+    counts.push(moment.calls.started.saturating_sub(moment.throttled()));
+    let has_jitter = moment.config.get(params::BACKOFF) > Micros::ZERO
+        && moment.config.get(params::JITTER) != Jitter::None;
 
-    let multiples = counts.into_iter().map(|count| state.multiple(count));
-    if !state.proxies.is_empty() && multiples.is_sorted_by(|outer, inner| outer < inner) {
+    let multiples = counts.into_iter().map(|count| moment.multiple(count));
+    if !moment.proxies.is_empty() && multiples.is_sorted_by(|outer, inner| outer < inner) {
         Some(Finding::Multiplied)
-    } else if !state.is_burst || state.requests.started == 1 {
+    } else if !moment.is_burst || moment.requests.started == 1 {
         None
     } else if has_jitter {
         Some(Finding::Jittered)
-    } else if state.conflicts() > 0 {
+    } else if moment.conflicts() > 0 {
         Some(Finding::Collided)
     } else {
         // A budget or a throttle can stop most of the retries.
-        let retries = state.service.started.saturating_sub(state.requests.started);
-        (2 * retries >= state.requests.started).then_some(Finding::Lockstep)
+        let retries = moment.service.started.saturating_sub(moment.requests.started);
+        (2 * retries >= moment.requests.started).then_some(Finding::Lockstep)
     }
 }
 
-fn fault(state: &State<'_>) -> Option<Finding> {
+fn fault(moment: &Moment<'_>) -> Option<Finding> {
     let is_lagging = |instance: &Instance| {
         instance.queued > 0
             && instance.faults.iter().any(|fault| matches!(fault, FaultKind::Slow(_)))
     };
 
-    if state.instances.iter().any(|instance| instance.faults.contains(&FaultKind::Crash)) {
-        let has_storm = !state.is_stopped() && state.retries() > 0 && state.abandoned() > 0;
+    if moment.instances.iter().any(|instance| instance.faults.contains(&FaultKind::Crash)) {
+        let has_storm = !moment.is_stopped() && moment.retries() > 0 && moment.abandoned() > 0;
         Some(if has_storm { Finding::StormAtSurvivor } else { Finding::Crashed })
-    } else if state.is_stopped() {
+    } else if moment.is_stopped() {
         Some(Finding::Stalled)
     } else {
-        (state.calls.failed() > 0 && state.instances.iter().any(is_lagging))
+        (moment.calls.failed() > 0 && moment.instances.iter().any(is_lagging))
             .then_some(Finding::Slow)
     }
 }
 
 /// Finds why recent attempts were late or failed.
-fn trouble(state: &State<'_>) -> Option<Finding> {
-    if state.is_behind() && state.is_overloaded() {
-        let is_due_to_retries = state.retries() > 0 && state.requests.offered() <= state.capacity();
+fn trouble(moment: &Moment<'_>) -> Option<Finding> {
+    if moment.is_behind() && moment.is_overloaded() {
+        let is_due_to_retries = moment.retries() > 0 && moment.requests.offered() <= moment.capacity();
         Some(if is_due_to_retries { Finding::Storm } else { Finding::TooManyRequests })
-    } else if state.is_behind() || state.errors() == 0 {
-        (state.abandoned() > 0).then_some(Finding::Backlog)
-    } else if state.is_throttling() {
+    } else if moment.is_behind() || moment.errors() == 0 {
+        (moment.abandoned() > 0).then_some(Finding::Backlog)
+    } else if moment.is_throttling() {
         Some(Finding::Throttled)
-    } else if state.is_shedding() {
-        (state.timeouts() == 0).then_some(Finding::Shedding)
-    } else if state.calls.count(Counter::RetriesDenied) > 0 && state.requests.failed() > 0 {
+    } else if moment.is_shedding() {
+        (moment.timeouts() == 0).then_some(Finding::Shedding)
+    } else if moment.calls.count(Counter::RetriesDenied) > 0 && moment.requests.failed() > 0 {
         Some(Finding::BudgetSpent)
-    } else if state.retries() > 0 {
+    } else if moment.retries() > 0 {
         Some(Finding::ErrorsRetried)
     } else {
-        (state.requests.failed() >= state.errors()).then_some(Finding::ErrorsNotRetried)
+        (moment.requests.failed() >= moment.errors()).then_some(Finding::ErrorsNotRetried)
     }
 }
 
 /// Describes a service that has no fault and no recent failures.
-fn health(state: &State<'_>, status: Status) -> Option<Finding> {
+fn health(moment: &Moment<'_>, status: Status) -> Option<Finding> {
     let Status::Healthy { outage } = status else { return None };
-    let has_fault = state.instances.iter().any(|instance| !instance.faults.is_empty());
+    let has_fault = moment.instances.iter().any(|instance| !instance.faults.is_empty());
 
-    if has_fault || state.calls.failed() > 0 || state.service.offered() >= state.capacity() {
+    if has_fault || moment.calls.failed() > 0 || moment.service.offered() >= moment.capacity() {
         None
     } else if outage == Micros::ZERO {
         Some(Finding::SpareCapacity)
-    } else if state.blocked > 0 {
+    } else if moment.blocked > 0 {
         Some(Finding::RecoveredWithBudget)
     } else {
         Some(Finding::Recovered)

@@ -47,11 +47,11 @@ fn check_causes(sample: &Sample<'_, World>, outcome: &Outcome<'_>) {
     let service = recording.until(backend(recording), sample.at);
     let events = recording.events_until(sample.at);
     let has_had = |fault| events.iter().any(|event| event.change == Change::Fault(fault));
-    let state = &outcome.state;
+    let moment = &outcome.moment;
 
     let is_confirmed = match finding {
         Finding::Multiplied | Finding::Jittered | Finding::Lockstep | Finding::ErrorsRetried => {
-            state.calls.count(Counter::Retries) > 0
+            moment.calls.count(Counter::Retries) > 0
         }
         Finding::Collided => service.failed_with(Failure::Conflict) > 0,
         Finding::Crashed => has_had(FaultKind::Crash),
@@ -60,9 +60,9 @@ fn check_causes(sample: &Sample<'_, World>, outcome: &Outcome<'_>) {
         Finding::Slow => sample.has_action("slow"),
         Finding::TooManyRequests | Finding::Storm => service.count(Counter::Wasted) > 0,
         Finding::Backlog => service.queued.last > 0,
-        Finding::Throttled => state.calls.started > state.service.started,
-        Finding::Shedding => state.calls.failed() > state.calls.failed_with(Failure::Error),
-        Finding::BudgetSpent | Finding::RecoveredWithBudget => state.blocked > 0,
+        Finding::Throttled => moment.calls.started > moment.service.started,
+        Finding::Shedding => moment.calls.failed() > moment.calls.failed_with(Failure::Error),
+        Finding::BudgetSpent | Finding::RecoveredWithBudget => moment.blocked > 0,
         Finding::ErrorsNotRetried => clients.failed() > 0,
         Finding::SpareCapacity | Finding::Recovered => recording.faults_at(sample.at).is_empty(),
     };

@@ -4,7 +4,7 @@ use hb_diagram::scene::{Canvas, Point, Rect, Route};
 use hb_service_lab::scene::Station;
 use hb_sim::cast;
 
-use crate::backpressure::state::State;
+use crate::backpressure::moment::Moment;
 
 /// A queue that gets longer than this is drawn as a crowd of small dots.
 const MAX_SINGLE_FILE: u64 = 40;
@@ -18,15 +18,15 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    pub fn new(canvas: Canvas, state: &State<'_>) -> Self {
+    pub fn new(canvas: Canvas, moment: &Moment<'_>) -> Self {
         // The credits take a row of their own, above the callout.
-        let has_credits = state.params.credits.is_some();
+        let has_credits = moment.params.credits.is_some();
         let y = canvas.pick(if has_credits { 112.0 } else { 128.0 }, 130.0);
         let size = canvas.pick(48.0, 70.0);
         let producer = Rect::around(Point::new(canvas.pick(38.0, 66.0), y), size, size);
         let server = Rect::around(Point::new(canvas.pick(292.0, 590.0), y), size, size);
 
-        let is_crowd = state.longest_queue() > MAX_SINGLE_FILE;
+        let is_crowd = moment.longest_queue() > MAX_SINGLE_FILE;
         let slot = canvas.pick(20.0, 32.0);
         let thickness = if is_crowd { 1.5 * slot } else { slot };
         let length = canvas.pick(6.0, 8.0) * slot;
@@ -39,7 +39,7 @@ impl Layout {
         };
 
         // An unbounded queue is still limited by its room on the canvas.
-        let limit = state.params.limit.map_or(usize::MAX, cast);
+        let limit = moment.params.limit.map_or(usize::MAX, cast);
         Self { canvas, producer, station: station.limited_to(limit), has_credits }
     }
 

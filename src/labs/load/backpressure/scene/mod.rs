@@ -18,7 +18,7 @@ use super::Backpressure;
 use super::explanation::share;
 use super::outcome::Finding;
 use super::params::ServiceTime;
-use super::state::State;
+use super::moment::Moment;
 use super::world::{CRITICAL, LATENCY_TARGET, served_in_time};
 
 /// The color of the producer's credits.
@@ -30,14 +30,14 @@ const SERVER_NODE: u16 = 1;
 
 /// Draws the system at `at`.
 pub fn draw(history: &History<Backpressure>, at: Micros, canvas: Canvas) -> Scene {
-    let Some(state) = State::read(history.last(), at.min(history.end())) else {
+    let Some(moment) = Moment::read(history.last(), at.min(history.end())) else {
         return Scene::new(canvas, "These settings can’t be simulated.");
     };
     let explanation = hb_service_lab::explain(history, at);
     let mut painter = Painter {
-        scene: Scene::new(canvas, wording::description(&explanation, &state)),
-        layout: Layout::new(canvas, &state),
-        state,
+        scene: Scene::new(canvas, wording::description(&explanation, &moment)),
+        layout: Layout::new(canvas, &moment),
+        moment,
     };
 
     painter.producer();
@@ -46,7 +46,7 @@ pub fn draw(history: &History<Backpressure>, at: Micros, canvas: Canvas) -> Scen
     painter.credits();
     painter.responses();
     painter.rejections();
-    if painter.state.snapshot.is_traced() {
+    if painter.moment.snapshot.is_traced() {
         painter.requests();
     } else {
         painter.streams();
@@ -87,23 +87,23 @@ pub fn stats(history: &History<Backpressure>, at: Micros) -> Vec<Stat> {
 struct Painter<'a> {
     scene: Scene,
     layout: Layout,
-    state: State<'a>,
+    moment: Moment<'a>,
 }
 
 impl Painter<'_> {
     /// Adds the producer and its wire.
     fn producer(&mut self) {
-        let Self { scene, layout, state } = self;
+        let Self { scene, layout, moment } = self;
         let bounds = layout.producer;
         scene.add("producer", Actor::new(Icon::Person, bounds, Tone::Purple));
         scene.add("producer/name", Label::name("Producer", bounds));
         scene.add("requests", Link::arrow(layout.requests(), Tone::Blue));
 
-        let verb = if state.params.credits.is_some() { "wants" } else { "sends" };
-        let rate = format!("{verb} {}", wording::rate(state.params.total_rate()));
+        let verb = if moment.params.credits.is_some() { "wants" } else { "sends" };
+        let rate = format!("{verb} {}", wording::rate(moment.params.total_rate()));
         scene.add("producer/rate", Label::note(rate, bounds.below(27.0)));
 
-        if layout.canvas == Canvas::Wide && state.params.credits.is_none() {
+        if layout.canvas == Canvas::Wide && moment.params.credits.is_none() {
             let anchor = layout.requests().point_at(0.5).offset(0.0, -20.0);
             scene.add("requests/name", Label::note("requests", anchor));
         }
@@ -112,8 +112,8 @@ impl Painter<'_> {
     /// Adds the producer's credits as coins, which are hollow while they are in use.
     fn credits(&mut self) {
         const PITCH: f64 = 20.0;
-        let Self { scene, layout, state } = self;
-        let Some((total, left)) = state.params.credits.zip(state.credits_left()) else { return };
+        let Self { scene, layout, moment } = self;
+        let Some((total, left)) = moment.params.credits.zip(moment.credits_left()) else { return };
         let total: usize = cast(total);
 
         let coins = if total <= MAX_COINS { total } else { 0 };
@@ -130,20 +130,20 @@ impl Painter<'_> {
         let anchor = layout.responses().point_at(0.5).offset(0.0, 22.0);
         scene.add("credits/return", Label::new("returns a credit", anchor, CREDIT));
 
-        if state.is_held_back {
-            let text = format!("sends {}", wording::rate(state.sending_rate().round()));
+        if moment.is_held_back {
+            let text = format!("sends {}", wording::rate(moment.sending_rate().round()));
             let anchor = layout.requests().point_at(0.5).offset(0.0, -18.0);
             scene.add_first_that_fits("sending-rate", [Label::new(text, anchor, Tone::Blue)]);
         }
     }
 
     fn server(&mut self) {
-        let Self { scene, layout, state } = self;
+        let Self { scene, layout, moment } = self;
         let station = &layout.station;
-        station.draw_server(scene, &state.server);
+        station.draw_server(scene, &moment.server);
         scene.add_target(station.target(SERVER_NODE, "Server"));
 
-        if let Some(word) = state.server.condition().map(capitalize) {
+        if let Some(word) = moment.server.condition().map(capitalize) {
             let label = |text| Label::new(text, station.server.below(11.0), Tone::Red);
             scene.add_first_that_fits("server/name", [format!("{word} server"), word].map(label));
         } else {
@@ -152,28 +152,28 @@ impl Painter<'_> {
 
         // With variable service times, the server can beat its mean rate for a while.
         let varies =
-            state.params.service_time == ServiceTime::Variable && state.server.fault().is_none();
+            moment.params.service_time == ServiceTime::Variable && moment.server.fault().is_none();
         let about = if varies { "~" } else { "" };
         let limit = layout.canvas.pick("up to", "handles up to");
-        let rate = format!("{limit} {about}{}", wording::rate(state.service_rate()));
+        let rate = format!("{limit} {about}{}", wording::rate(moment.service_rate()));
         scene.add("server/rate", Label::note(rate, station.server.below(27.0)));
     }
 
     /// Adds the queue, with its length and the number of requests that it has no room to show.
     fn queue(&mut self) {
-        let Self { scene, layout, state } = self;
+        let Self { scene, layout, moment } = self;
         let station = &layout.station;
-        let shown = state.server.queued.min(station.capacity());
-        let visible = Instance { queued: shown, ..state.server.clone() };
-        station.draw_queue(scene, &visible, state.is_backed_up());
+        let shown = moment.server.queued.min(station.capacity());
+        let visible = Instance { queued: shown, ..moment.server.clone() };
+        station.draw_queue(scene, &visible, moment.is_backed_up());
 
-        let tone = if state.is_backed_up() { Tone::Red } else { Tone::Ink };
-        let name = Label::new(wording::queue(state), station.queue.above(13.0), tone);
+        let tone = if moment.is_backed_up() { Tone::Red } else { Tone::Ink };
+        let name = Label::new(wording::queue(moment), station.queue.above(13.0), tone);
         scene.add("queue/name", name);
 
         // The way out for rejected requests takes the same room.
-        if state.server.queued > shown && state.totals.failed() == 0 {
-            let text = format!("+{} more", format::number((state.server.queued - shown) as f64));
+        if moment.server.queued > shown && moment.totals.failed() == 0 {
+            let text = format!("+{} more", format::number((moment.server.queued - shown) as f64));
             let corner = Point::new(station.queue.left, station.queue.bottom + 12.0);
             let label = Label::note(text, corner).align(Align::Start);
             scene.add_first_that_fits("queue/overflow", [label]);
@@ -183,7 +183,7 @@ impl Painter<'_> {
     /// Adds the way back to the producer, labeled with how long the latest responses took.
     fn responses(&mut self) {
         let route = self.layout.responses();
-        let Some(latency) = self.state.latency.filter(|_| self.state.server.fault().is_none())
+        let Some(latency) = self.moment.latency.filter(|_| self.moment.server.fault().is_none())
         else {
             return self.scene.add("responses", Link::idle(route));
         };
@@ -196,14 +196,14 @@ impl Painter<'_> {
 
     /// Adds the way out for rejected requests, once there are any.
     fn rejections(&mut self) {
-        let rejected = self.state.totals.failed();
+        let rejected = self.moment.totals.failed();
         if rejected == 0 {
             return;
         }
         let route = self.layout.rejections();
         self.scene.add("rejections", Link::dashed_arrow(route, Tone::Red));
 
-        let word = wording::failure(&self.state.totals);
+        let word = wording::failure(&self.moment.totals);
         let text = format!("✗ {} {word}", format::number(rejected as f64));
         let anchor = Point::new(route.point_at(1.0).x + 26.0, self.layout.rejected_y());
         self.scene.add("rejected", Pill::new(text, anchor, Tone::Red).align(Align::End));
@@ -211,16 +211,16 @@ impl Painter<'_> {
 
     /// Adds each traced request that is arriving, returning, or falling away.
     fn requests(&mut self) {
-        let Self { scene, layout, state } = self;
+        let Self { scene, layout, moment } = self;
         let wire = layout.requests();
         let spacing = 2.0 * layout.dot_radius() + 4.0;
         let mut ahead = wire.point_at(1.0).x;
 
-        for attempt in &state.server.attempts {
+        for attempt in &moment.server.attempts {
             let (center, tone) = match attempt.stage {
                 Stage::Traveling(progress) => {
                     // A request can't set out before it has a credit, so it waits at the producer.
-                    let progress = if state.credits_left() == Some(0) { 0.0 } else { progress };
+                    let progress = if moment.credits_left() == Some(0) { 0.0 } else { progress };
 
                     // It stays behind the arrowhead, and behind the request that is ahead of it.
                     let center = wire.point_at(progress);
@@ -230,11 +230,11 @@ impl Painter<'_> {
                     }
                     (Point::new(ahead, center.y), Tone::Blue)
                 }
-                Stage::Succeeded(_) if state.server.fault().is_some() => continue,
+                Stage::Succeeded(_) if moment.server.fault().is_some() => continue,
                 Stage::Succeeded(progress) => {
                     let Some(finished) = attempt.span.finished else { continue };
                     let latency = finished.minus(attempt.span.start);
-                    let has_credit = state.params.credits.is_some();
+                    let has_credit = moment.params.credits.is_some();
                     let tone = if has_credit { CREDIT } else { latency_tone(latency) };
                     (layout.responses().point_at(progress), tone)
                 }
@@ -247,10 +247,10 @@ impl Painter<'_> {
 
     /// Adds dots in proportion to the latest rates, for a run that is too large to trace.
     fn streams(&mut self) {
-        let Self { scene, layout, state } = self;
-        let Some(stats) = state.snapshot.latest(Scope::Overall) else { return };
-        let responses = if state.server.fault().is_some() { 0 } else { stats.succeeded };
-        let response_tone = state.latency.map_or(Tone::Green, latency_tone);
+        let Self { scene, layout, moment } = self;
+        let Some(stats) = moment.snapshot.latest(Scope::Overall) else { return };
+        let responses = if moment.server.fault().is_some() { 0 } else { stats.succeeded };
+        let response_tone = moment.latency.map_or(Tone::Green, latency_tone);
 
         // A wire is full at the highest load, which is twice the capacity.
         for (key, route, count, tone) in [
@@ -258,23 +258,23 @@ impl Painter<'_> {
             ("responses", layout.responses(), responses, response_tone),
             ("rejections", layout.rejections(), stats.failed(), Tone::Red),
         ] {
-            let density = stats.rate(count) / f64::from(2 * state.params.capacity);
+            let density = stats.rate(count) / f64::from(2 * moment.params.capacity);
             let stream = Stream { route, density, radius: layout.dot_radius(), tone };
-            stream.draw(scene, key, &state.snapshot);
+            stream.draw(scene, key, &moment.snapshot);
         }
     }
 
     /// Adds a chart of the queue's length so far.
     fn chart(&mut self) {
-        let Self { scene, layout, state } = self;
+        let Self { scene, layout, moment } = self;
         let Some(bounds) = layout.chart() else { return };
-        let duration = state.params.length.0 as f64;
+        let duration = moment.params.length.0 as f64;
         // The least scale keeps a queue that does no harm from looking tall.
-        let scale = state.longest_queue().max(2 * u64::from(state.params.capacity)) as f64;
+        let scale = moment.longest_queue().max(2 * u64::from(moment.params.capacity)) as f64;
 
-        let past = state.queue_lengths().take_while(|(end, _)| *end <= state.snapshot.at);
+        let past = moment.queue_lengths().take_while(|(end, _)| *end <= moment.snapshot.at);
         let points = past.map(|(end, length)| (end.0 as f64 / duration, length as f64 / scale));
-        let tone = if state.is_backed_up() { Tone::Red } else { Tone::Blue };
+        let tone = if moment.is_backed_up() { Tone::Red } else { Tone::Blue };
         let trend =
             Trend { bounds, points: [(0.0, 0.0)].into_iter().chain(points).collect(), tone };
 
@@ -282,7 +282,7 @@ impl Painter<'_> {
         scene.add("chart/title", title);
         if let Some(&latest) = trend.points.last() {
             let tip = trend.position(latest);
-            let length = format::number(state.server.queued as f64);
+            let length = format::number(moment.server.queued as f64);
             scene.add("chart/tip", Dot::new(tip, 4.0, tone));
             scene.add("chart/length", Label::new(length, tip.offset(0.0, -14.0), tone));
         }
@@ -294,9 +294,9 @@ impl Painter<'_> {
         let mut callout = Callout::new(text, self.layout.callout(), width);
 
         // The pointer would cross the count of rejected requests, or the credits.
-        let is_clear = self.state.totals.failed() == 0 && self.state.params.credits.is_none();
+        let is_clear = self.moment.totals.failed() == 0 && self.moment.params.credits.is_none();
         let is_about_queue = matches!(
-            Finding::of(&self.state),
+            Finding::of(&self.moment),
             Some(Finding::BackedUp(_) | Finding::Slow | Finding::SpareCapacity)
         );
         if is_about_queue && is_clear {

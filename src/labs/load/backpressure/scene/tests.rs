@@ -85,7 +85,7 @@ fn past_bursts_and_slowdowns_are_named() {
 #[test]
 fn responses_do_not_linger_after_a_crash() {
     let history = simulate("load=30%;length=60s;do=58500ms:crash:n1");
-    let attempts = State::read(history.last(), history.end()).unwrap().server.attempts;
+    let attempts = Moment::read(history.last(), history.end()).unwrap().server.attempts;
     assert!(!attempts.iter().any(|attempt| matches!(attempt.stage, Stage::Succeeded(_))));
 }
 

@@ -4,7 +4,7 @@ use hb_service_sim::Stats;
 use hb_service_lab::format;
 use hb_sim::{Explanation, Micros};
 
-use crate::backpressure::state::State;
+use crate::backpressure::moment::Moment;
 use crate::backpressure::world::rejected;
 
 /// Formats a rate, with a decimal place if it's small and needs one: `7/s` or `3.5/s`.
@@ -14,11 +14,11 @@ pub(super) fn rate(per_second: f64) -> String {
 }
 
 /// Says how full the queue is.
-pub(super) fn queue(state: &State<'_>) -> String {
-    if state.is_full() {
+pub(super) fn queue(moment: &Moment<'_>) -> String {
+    if moment.is_full() {
         return "Queue is full".to_owned();
     }
-    format!("{} queued", format::number(state.server.queued as f64))
+    format!("{} queued", format::number(moment.server.queued as f64))
 }
 
 /// Says how long the latest responses took.
@@ -38,26 +38,26 @@ pub(super) fn failure(totals: &Stats) -> &'static str {
 }
 
 /// Returns the scene's text equivalent.
-pub(super) fn description(explanation: &Explanation, state: &State<'_>) -> String {
+pub(super) fn description(explanation: &Explanation, moment: &Moment<'_>) -> String {
     let mut sentences = vec![
         explanation.headline.clone(),
         format!(
             "A producer has {} requests per second for a server that can handle {}.",
-            state.params.total_rate(),
-            state.service_rate()
+            moment.params.total_rate(),
+            moment.service_rate()
         ),
-        format!("The queue between them holds {}.", format::number(state.server.queued as f64)),
+        format!("The queue between them holds {}.", format::number(moment.server.queued as f64)),
     ];
-    sentences.extend(state.snapshot.recording.describe_faults(state.snapshot.at));
+    sentences.extend(moment.snapshot.recording.describe_faults(moment.snapshot.at));
     sentences.extend(
-        state.credits_left().map(|left| format!("The producer has {left} of its credits left.")),
+        moment.credits_left().map(|left| format!("The producer has {left} of its credits left.")),
     );
-    if let Some(latency) = state.latency {
+    if let Some(latency) = moment.latency {
         sentences.push(format!("The latest responses took {}.", format::duration(latency)));
     }
-    if state.totals.failed() > 0 {
+    if moment.totals.failed() > 0 {
         sentences
-            .push(format!("{} requests failed.", format::number(state.totals.failed() as f64)));
+            .push(format!("{} requests failed.", format::number(moment.totals.failed() as f64)));
     }
     sentences.extend(explanation.callout.clone());
     sentences.join(" ")

@@ -9,7 +9,7 @@ use hb_sim::capitalize;
 
 use super::layout::Layout;
 use super::{PROTECTION, wording};
-use crate::circuit_breaker::state::{Service, State};
+use crate::circuit_breaker::moment::{Service, Moment};
 use crate::circuit_breaker::world::PAGES_PER_SECOND;
 
 /// The distance from a call up to the middle of its label.
@@ -18,7 +18,7 @@ const LABEL_RISE: f64 = 13.0;
 /// Adds the call that `caller` makes, with its protections named above it.
 pub(super) fn draw(
     scene: &mut Scene,
-    state: &State<'_>,
+    moment: &Moment<'_>,
     layout: &Layout,
     caller: &Service,
     [from, to]: [Rect; 2],
@@ -35,7 +35,7 @@ pub(super) fn draw(
         let pills = names.map(|name| Pill::new(name, anchor, tone(breaker)).filled());
 
         // A phone has room for two breakers only with their short names.
-        let breakers = state.services.iter().filter(|service| service.breaker.is_some()).count();
+        let breakers = moment.services.iter().filter(|service| service.breaker.is_some()).count();
         let is_crowded = layout.canvas == Canvas::Narrow && breakers > 1;
         scene.add_first_that_fits(
             format!("{key}/breaker"),
@@ -59,7 +59,7 @@ pub(super) fn draw(
     let would_hide_switch = layout.canvas == Canvas::Narrow && caller.breaker.is_some();
     if caller.breaker != Some(BreakerState::Open) && !would_hide_switch {
         let rate = caller.attempts.rate(caller.attempts.started.saturating_sub(rejected));
-        traffic(scene, state, layout, &key, route, rate);
+        traffic(scene, moment, layout, &key, route, rate);
     }
 }
 
@@ -84,7 +84,7 @@ fn arrow(scene: &mut Scene, key: &str, route: Route, caller: &Service) {
 /// Adds dots along a call in proportion to its `rate`.
 pub(super) fn traffic(
     scene: &mut Scene,
-    state: &State<'_>,
+    moment: &Moment<'_>,
     layout: &Layout,
     key: &str,
     route: Route,
@@ -98,7 +98,7 @@ pub(super) fn traffic(
         Route::straight(route.point_at(0.08), route.point_at(0.85))
     };
     let stream = Stream { route, density, radius: layout.dot_radius(), tone: Tone::Blue };
-    stream.draw(scene, key, &state.snapshot);
+    stream.draw(scene, key, &moment.snapshot);
 }
 
 /// Adds a wire with a switch in the middle, whose lever lifts as the breaker opens.

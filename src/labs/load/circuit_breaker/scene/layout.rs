@@ -2,7 +2,7 @@
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 
-use crate::circuit_breaker::state::{Service, State};
+use crate::circuit_breaker::moment::{Service, Moment};
 
 /// The size of a card, and how far it starts above its actor.
 const CARD_WIDTH: f64 = 72.0;
@@ -23,9 +23,9 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    pub fn new(canvas: Canvas, state: &State<'_>) -> Self {
-        let [web, ..] = &state.services;
-        let has_protections = state.services.iter().any(Service::has_protections);
+    pub fn new(canvas: Canvas, moment: &Moment<'_>) -> Self {
+        let [web, ..] = &moment.services;
+        let has_protections = moment.services.iter().any(Service::has_protections);
         let has_cards = canvas == Canvas::Narrow && !has_protections;
         let [customers, services @ ..] = match canvas {
             Canvas::Narrow if has_cards => [44.0, 126.0, 208.0, 290.0],

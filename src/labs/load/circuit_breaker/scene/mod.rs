@@ -17,7 +17,7 @@ use hb_sim::{History, Micros, capitalize, cast};
 
 use self::layout::Layout;
 use super::params::FailureMode;
-use super::state::{Pages, Service, State};
+use super::moment::{Pages, Service, Moment};
 use super::world::{self, DELIVERY_NODE, PRODUCT_NODE, Store, WEB_NODE};
 
 /// The color of a bulkhead, of an open breaker, and of the fallback that they cause.
@@ -29,22 +29,22 @@ const FAILURE_DROP: f64 = 31.0;
 pub fn draw(history: &History<Store>, at: Micros, canvas: Canvas) -> Scene {
     let at = at.min(history.end());
     let store = history.world_at(at);
-    let state = State::read(&store, at);
-    let layout = Layout::new(canvas, &state);
+    let moment = Moment::read(&store, at);
+    let layout = Layout::new(canvas, &moment);
     let explanation = hb_service_lab::explain(history, at);
-    let mut scene = Scene::new(canvas, wording::description(&explanation, &state));
+    let mut scene = Scene::new(canvas, wording::description(&explanation, &moment));
 
-    customers(&mut scene, &state, &layout);
-    for (node, (service, bounds)) in (1..).zip(state.services.iter().zip(layout.services)) {
+    customers(&mut scene, &moment, &layout);
+    for (node, (service, bounds)) in (1..).zip(moment.services.iter().zip(layout.services)) {
         server(&mut scene, service, &layout, node, bounds);
         workers(&mut scene, service, &layout, layout.panel(bounds));
     }
 
     // The call to delivery goes first, because its labels matter most if there's no room for all.
-    let [web, product, _] = &state.services;
+    let [web, product, _] = &moment.services;
     let [first, second, third] = layout.services;
-    call::draw(&mut scene, &state, &layout, product, [second, third]);
-    call::draw(&mut scene, &state, &layout, web, [first, second]);
+    call::draw(&mut scene, &moment, &layout, product, [second, third]);
+    call::draw(&mut scene, &moment, &layout, web, [first, second]);
 
     for (from, to, name, route) in [
         (WEB_NODE, PRODUCT_NODE, "Web to Product", layout.route(first, second)),
@@ -63,7 +63,7 @@ pub fn draw(history: &History<Store>, at: Micros, canvas: Canvas) -> Scene {
 pub fn stats(history: &History<Store>, at: Micros) -> Vec<Stat> {
     let at = at.min(history.end());
     let store = history.world_at(at);
-    let state = State::read(&store, at);
+    let moment = Moment::read(&store, at);
 
     let cost = |label, count: u64| {
         let tone = if count > 0 { Tone::Red } else { Tone::Ink };
@@ -75,16 +75,16 @@ pub fn stats(history: &History<Store>, at: Micros) -> Vec<Stat> {
         return vec![timeouts, needless];
     }
 
-    let is_down = matches!(state.pages(), Pages::Slow | Pages::Failing | Pages::Stalled);
+    let is_down = matches!(moment.pages(), Pages::Slow | Pages::Failing | Pages::Stalled);
     let tone = if is_down { Tone::Red } else { Tone::Green };
     let pages =
-        state.page_rate().map_or("–".to_owned(), |rate| format!("{}/s", format::number(rate)));
-    let peak = format!("{} of {}", state.peak_blocked(), world::PRODUCT.workers);
+        moment.page_rate().map_or("–".to_owned(), |rate| format!("{}/s", format::number(rate)));
+    let peak = format!("{} of {}", moment.peak_blocked(), world::PRODUCT.workers);
     vec![Stat::new("Pages served", pages, tone), Stat::new("Peak blocked workers", peak, Tone::Ink)]
 }
 
 /// Adds the customers and their call.
-fn customers(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
+fn customers(scene: &mut Scene, moment: &Moment<'_>, layout: &Layout) {
     let bounds = layout.customers;
     scene.add("customers", Actor::new(Icon::Person, bounds, Tone::Purple));
     scene.add("customers/name", Label::name("Customers", bounds));
@@ -92,9 +92,9 @@ fn customers(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
     let [web, ..] = layout.services;
     let route = layout.route(bounds, web);
     scene.add("customers/call", Link::arrow(route, Tone::Blue));
-    call::traffic(scene, state, layout, "customers/call", route, state.requests.offered());
+    call::traffic(scene, moment, layout, "customers/call", route, moment.requests.offered());
 
-    page::draw(scene, state, layout);
+    page::draw(scene, moment, layout);
 }
 
 /// Adds a service's icon and name, with what is wrong with it.

@@ -5,19 +5,19 @@ use hb_service_lab::format;
 
 use super::layout::Layout;
 use super::{PROTECTION, caption};
-use crate::circuit_breaker::state::{Pages, State};
+use crate::circuit_breaker::moment::{Pages, Moment};
 
 /// Adds the window, its contents, and its caption.
-pub(super) fn draw(scene: &mut Scene, state: &State<'_>, layout: &Layout) {
-    let pages = state.pages();
-    let queued = format!("{} queued", format::number(state.queued as f64));
+pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, layout: &Layout) {
+    let pages = moment.pages();
+    let queued = format!("{} queued", format::number(moment.queued as f64));
     let (text, tone) = match pages {
         Pages::Pending => (["Page", "loading"], Tone::Gray),
         Pages::Unmeasured => (["Page", "unknown"], Tone::Gray),
         Pages::Complete | Pages::NoDate => (["Page", "✓ loads"], Tone::Green),
         Pages::DateHangs => (["1 page in 5", "✗ hangs"], Tone::Red),
         Pages::Slow => (layout.canvas.pick(["Page", "✗ slow"], ["Slow pages", &queued]), Tone::Red),
-        Pages::Failing if state.requests.succeeded > 0 && state.crashed_caller().is_none() => {
+        Pages::Failing if moment.requests.succeeded > 0 && moment.crashed_caller().is_none() => {
             (["Pages", "some fail"], Tone::Red)
         }
         Pages::Failing => (["Page", "✗ fails"], Tone::Red),

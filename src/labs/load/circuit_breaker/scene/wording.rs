@@ -5,7 +5,7 @@ use hb_service_lab::format;
 use hb_sim::{Explanation, capitalize};
 
 use crate::circuit_breaker::params::FailureMode;
-use crate::circuit_breaker::state::State;
+use crate::circuit_breaker::moment::Moment;
 
 /// Lists a call's timeout and bulkhead, if it has either.
 pub(super) fn limits(call: &Call) -> Option<String> {
@@ -15,14 +15,14 @@ pub(super) fn limits(call: &Call) -> Option<String> {
 }
 
 /// Returns the scene's text equivalent.
-pub(super) fn description(explanation: &Explanation, state: &State<'_>) -> String {
+pub(super) fn description(explanation: &Explanation, moment: &Moment<'_>) -> String {
     let mut sentences = vec![
         explanation.headline.clone(),
         "Customers call web, web calls product, and product calls delivery.".to_owned(),
     ];
-    sentences.extend(state.snapshot.recording.describe_faults(state.snapshot.at));
+    sentences.extend(moment.snapshot.recording.describe_faults(moment.snapshot.at));
 
-    for service in &state.services {
+    for service in &moment.services {
         let name = capitalize(service.tier.name);
         if service.failure == Some(FailureMode::Hung) {
             sentences.push(format!("{name} is hung."));
@@ -36,11 +36,11 @@ pub(super) fn description(explanation: &Explanation, state: &State<'_>) -> Strin
         );
     }
 
-    if let Some(rate) = state.page_rate() {
+    if let Some(rate) = moment.page_rate() {
         sentences.push(format!(
             "{} pages load per second, and {} are queued.",
             format::number(rate),
-            format::number(state.queued as f64)
+            format::number(moment.queued as f64)
         ));
     }
     sentences.extend(explanation.callout.clone());

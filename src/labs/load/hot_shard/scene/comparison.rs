@@ -4,44 +4,44 @@ use hb_diagram::scene::{Actor, Align, Canvas, Icon, Label, Mark, Pill, Rect, Rou
 
 use super::{OTHER, database, target, wording};
 use crate::hot_shard::explanation::percent;
-use crate::hot_shard::state::State;
+use crate::hot_shard::moment::Moment;
 
 /// Adds each strategy in a band of its own.
-pub(super) fn draw(scene: &mut Scene, states: &[State<'_>], canvas: Canvas) {
+pub(super) fn draw(scene: &mut Scene, moments: &[Moment<'_>], canvas: Canvas) {
     let area = canvas.bounds().expanded(-canvas.pick(6.0, 8.0));
-    for (index, state) in states.iter().enumerate() {
-        let band = area.row(index, states.len());
+    for (index, moment) in moments.iter().enumerate() {
+        let band = area.row(index, moments.len());
         let size = canvas.pick(26.0, 38.0);
         let users = Rect::around(band.top_center().offset(0.0, size / 2.0 + 2.0), size, size);
         let top = users.bottom + canvas.pick(20.0, 30.0);
         let line = Rect::new(band.left, top, band.width(), canvas.pick(24.0, 36.0));
 
-        heading(scene, state, users);
-        shards(scene, state, users, line);
+        heading(scene, moment, users);
+        shards(scene, moment, users, line);
 
-        let faults = Vec::from_iter(state.shards.iter().filter_map(wording::fault));
+        let faults = Vec::from_iter(moment.shards.iter().filter_map(wording::fault));
         if faults.is_empty() {
-            scan(scene, state, line);
+            scan(scene, moment, line);
         } else {
             let texts = [faults.join(", "), format!("{} faulty shards", faults.len())];
             let labels = texts.map(|text| Label::new(text, line.below(10.0), Tone::Red));
-            scene.add_first_that_fits(format!("{}/faults", state.strategy.id()), labels);
+            scene.add_first_that_fits(format!("{}/faults", moment.strategy.id()), labels);
         }
     }
 }
 
 /// Adds the users, between the strategy's name and its result.
-fn heading(scene: &mut Scene, state: &State<'_>, users: Rect) {
-    let key = state.strategy.id();
+fn heading(scene: &mut Scene, moment: &Moment<'_>, users: Rect) {
+    let key = moment.strategy.id();
     let name = Label::new(format!("By {key}"), users.left_center().offset(-10.0, 0.0), Tone::Ink);
     scene.add(format!("{key}/users"), Actor::new(Icon::Person, users, OTHER));
     scene.add(format!("{key}/name"), name.size(15.0).align(Align::End));
 
-    let Some(shard) = state.busiest() else { return };
+    let Some(shard) = moment.busiest() else { return };
     let load = percent(shard.load);
     let (text, tone) = if shard.is_overloaded() {
         (format!("✗ Busiest at {load}"), Tone::Red)
-    } else if state.requests.failed() > 0 {
+    } else if moment.requests.failed() > 0 {
         ("✗ Requests fail".to_owned(), Tone::Red)
     } else {
         (format!("✓ Busiest at {load}"), Tone::Green)
@@ -51,11 +51,11 @@ fn heading(scene: &mut Scene, state: &State<'_>, users: Rect) {
 }
 
 /// Adds the shards, and a wire to each one that gets requests, which is thick if it gets too many.
-fn shards(scene: &mut Scene, state: &State<'_>, users: Rect, line: Rect) {
-    let key = state.strategy.id();
+fn shards(scene: &mut Scene, moment: &Moment<'_>, users: Rect, line: Rect) {
+    let key = moment.strategy.id();
     let mut light_wires = String::new();
-    for (index, shard) in state.shards.iter().enumerate() {
-        let slot = line.column(index, state.shards.len());
+    for (index, shard) in moment.shards.iter().enumerate() {
+        let slot = line.column(index, moment.shards.len());
         let bounds =
             Rect::around(slot.center(), (0.8 * slot.width()).min(slot.height()), slot.height());
         scene.add(format!("{key}/{index}"), database(shard, bounds));
@@ -74,14 +74,14 @@ fn shards(scene: &mut Scene, state: &State<'_>, users: Rect, line: Rect) {
 }
 
 /// Says how many shards can hold the newest keys, which is known only until keys move.
-fn scan(scene: &mut Scene, state: &State<'_>, line: Rect) {
-    if state.is_resharded {
+fn scan(scene: &mut Scene, moment: &Moment<'_>, line: Rect) {
+    if moment.is_resharded {
         return;
     }
-    let text = match state.params.scanned(state.strategy) {
+    let text = match moment.params.scanned(moment.strategy) {
         1 => "A scan reads 1 shard".to_owned(),
         count => format!("A scan reads {count} shards"),
     };
     let label = Label::note(text, line.below(10.0));
-    scene.add(format!("{}/scan", state.strategy.id()), label);
+    scene.add(format!("{}/scan", moment.strategy.id()), label);
 }

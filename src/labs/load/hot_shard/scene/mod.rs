@@ -13,7 +13,7 @@ use hb_sim::{History, Micros, cast};
 
 use super::HotShard;
 use super::explanation::percent;
-use super::state::{Shard, State};
+use super::moment::{Shard, Moment};
 
 /// The color of the hottest key's requests.
 const HOT: Tone = Tone::Purple;
@@ -22,18 +22,18 @@ const OTHER: Tone = Tone::Blue;
 
 /// Draws the load on the shards at `at`.
 pub fn draw(history: &History<ServiceWorld<HotShard>>, at: Micros, canvas: Canvas) -> Scene {
-    let states: Vec<State<'_>> = states(history, at).collect();
+    let moments: Vec<Moment<'_>> = moments(history, at).collect();
     let explanation = hb_service_lab::explain(history, at);
 
     let mut sentences = vec![explanation.headline];
     sentences.extend(history.last().recording().describe_faults(at));
     sentences.extend(explanation.callout.clone());
-    sentences.extend(states.iter().map(wording::description));
+    sentences.extend(moments.iter().map(wording::description));
     let mut scene = Scene::new(canvas, sentences.join(" "));
 
-    match &states[..] {
-        [state] => rows::draw(&mut scene, state, explanation.callout.as_deref(), canvas),
-        states => comparison::draw(&mut scene, states, canvas),
+    match &moments[..] {
+        [moment] => rows::draw(&mut scene, moment, explanation.callout.as_deref(), canvas),
+        moments => comparison::draw(&mut scene, moments, canvas),
     }
     scene
 }
@@ -41,41 +41,41 @@ pub fn draw(history: &History<ServiceWorld<HotShard>>, at: Micros, canvas: Canva
 /// Returns the highest and the mean load and the share of requests that fail, or in a comparison,
 /// that share under each strategy.
 pub fn stats(history: &History<ServiceWorld<HotShard>>, at: Micros) -> Vec<Stat> {
-    let states: Vec<State<'_>> = states(history, at).collect();
-    let [state] = &states[..] else {
+    let moments: Vec<Moment<'_>> = moments(history, at).collect();
+    let [moment] = &moments[..] else {
         let failures =
-            |state: &State<'_>| failures(format!("Failing by {}", state.strategy.id()), state);
-        return states.iter().map(failures).collect();
+            |moment: &Moment<'_>| failures(format!("Failing by {}", moment.strategy.id()), moment);
+        return moments.iter().map(failures).collect();
     };
 
-    let busiest = state.busiest();
+    let busiest = moment.busiest();
     let tone = if busiest.is_some_and(Shard::is_overloaded) { Tone::Red } else { Tone::Ink };
     let load = |load: Option<f64>| load.map_or("–".to_owned(), percent);
     vec![
         Stat::new("Busiest shard", load(busiest.map(|shard| shard.load)), tone),
-        Stat::new("Mean load", load(busiest.and(Some(state.mean))), Tone::Ink),
-        failures("Requests failing".to_owned(), state),
+        Stat::new("Mean load", load(busiest.and(Some(moment.mean))), Tone::Ink),
+        failures("Requests failing".to_owned(), moment),
     ]
 }
 
-fn failures(label: String, state: &State<'_>) -> Stat {
-    if state.unmeasured.is_some() {
+fn failures(label: String, moment: &Moment<'_>) -> Stat {
+    if moment.unmeasured.is_some() {
         return Stat::new(label, "–", Tone::Ink);
     }
 
-    let share = state.requests.error_rate().map_or("–".to_owned(), format::error_rate);
-    Stat::new(label, share, if state.requests.failed() > 0 { Tone::Red } else { Tone::Ink })
+    let share = moment.requests.error_rate().map_or("–".to_owned(), format::error_rate);
+    Stat::new(label, share, if moment.requests.failed() > 0 { Tone::Red } else { Tone::Ink })
 }
 
 /// Reads the run at `at` under each of its strategies.
-fn states(
+fn moments(
     history: &History<ServiceWorld<HotShard>>,
     at: Micros,
-) -> impl Iterator<Item = State<'_>> {
+) -> impl Iterator<Item = Moment<'_>> {
     let world = history.last();
     let at = at.min(history.end());
     let runs = world.params.strategies().into_iter().zip(world.recordings().iter());
-    runs.map(move |(strategy, recording)| State::read(&world.params, strategy, recording, at))
+    runs.map(move |(strategy, recording)| Moment::read(&world.params, strategy, recording, at))
 }
 
 /// Returns a shard's color: gray while it's idle, and red while it's in trouble.

@@ -10,7 +10,7 @@ use hb_service_lab::scene::Stream;
 
 use super::{HOT, OTHER, database, target, wording};
 use crate::hot_shard::explanation;
-use crate::hot_shard::state::{Shard, State, busiest};
+use crate::hot_shard::moment::{Shard, Moment, busiest};
 
 /// A bar ends at this multiple of the capacity, however high the load is.
 const MAX_LOAD: f64 = 1.5;
@@ -29,12 +29,12 @@ enum RowKind {
 }
 
 /// Adds the users, the cache if there is one, and the shards.
-pub(super) fn draw(scene: &mut Scene, state: &State<'_>, callout: Option<&str>, canvas: Canvas) {
+pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, callout: Option<&str>, canvas: Canvas) {
     // Even on a phone, a few subkeys need a row each.
-    let max_rows = if canvas == Canvas::Narrow && state.params.salt == 1 { 4 } else { 5 };
-    let [shown, rest] = state.partition(max_rows);
+    let max_rows = if canvas == Canvas::Narrow && moment.params.salt == 1 { 4 } else { 5 };
+    let [shown, rest] = moment.partition(max_rows);
     let layout = Layout::new(canvas, shown.len() + usize::from(!rest.is_empty()));
-    let mut painter = Painter { scene, state, layout };
+    let mut painter = Painter { scene, moment, layout };
 
     painter.users();
     painter.cache();
@@ -104,13 +104,13 @@ impl Layout {
 /// Adds the parts of one moment to a scene.
 struct Painter<'a> {
     scene: &'a mut Scene,
-    state: &'a State<'a>,
+    moment: &'a Moment<'a>,
     layout: Layout,
 }
 
 impl Painter<'_> {
     fn users(&mut self) {
-        let params = self.state.params;
+        let params = self.moment.params;
         let bounds = self.layout.users;
         self.scene.add("users", Actor::new(Icon::Person, bounds, OTHER));
         self.scene.add("users/name", Label::name("Users", bounds));
@@ -125,35 +125,35 @@ impl Painter<'_> {
 
     /// Adds the cache above the users, with the reads that it answers.
     fn cache(&mut self) {
-        let Self { scene, state, layout } = self;
-        if state.params.cached == 0 {
+        let Self { scene, moment, layout } = self;
+        if moment.params.cached == 0 {
             return;
         }
         let size = layout.canvas.pick(36.0, 54.0);
         let bounds = Rect::around(layout.users.above(layout.canvas.pick(54.0, 88.0)), size, size);
         let route = Route::between(layout.users, bounds);
-        let is_used = state.cached_rate > 0.0;
+        let is_used = moment.cached_rate > 0.0;
 
         let tone = if is_used { Tone::Green } else { Tone::Gray };
         scene.add("cache", Actor::new(Icon::Component(Kind::Cache), bounds, tone));
-        let text = format!("Cache: {}/s", format::number(state.cached_rate));
+        let text = format!("Cache: {}/s", format::number(moment.cached_rate));
         scene.add("cache/name", Label::new(text, bounds.above(12.0), tone));
 
         scene.add("cache/wire", if is_used { Link::arrow(route, HOT) } else { Link::idle(route) });
-        let load = state.cached_rate / f64::from(state.params.capacity);
+        let load = moment.cached_rate / f64::from(moment.params.capacity);
         scene.add("cache/band", layout.band(route.path_data(), load, HOT));
 
         let density = 0.3 * load.min(1.0);
         let radius = layout.canvas.pick(4.0, 6.0);
         let stream = Stream { route: route.until(0.8), density, radius, tone: HOT };
-        stream.draw(scene, "cache/reads", &state.snapshot);
+        stream.draw(scene, "cache/reads", &moment.snapshot);
     }
 
     /// Adds the line that a bar crosses when its shard is overloaded.
     fn capacity(&mut self) {
         let Rect { right, top, bottom, .. } = self.layout.bars;
         let ends = [Point::new(right, top), Point::new(right, bottom)];
-        let text = format!("capacity: {}/s", format::number(self.state.params.capacity.into()));
+        let text = format!("capacity: {}/s", format::number(self.moment.params.capacity.into()));
         self.scene.add("capacity", Mark::lines([ends], Tone::Ink).dashed());
         self.scene.add("capacity/name", Label::note(text, ends[0].offset(0.0, -11.0)));
     }
@@ -215,7 +215,7 @@ impl Painter<'_> {
         self.scene.add(format!("{key}/track"), Mark::area(track, 4.0, Tone::Gray));
 
         self.requests(key, row, shard);
-        if self.state.requests.started > 0 {
+        if self.moment.requests.started > 0 {
             self.bar(key, row, shard);
             self.percentage(key, track, shard, kind);
         }
@@ -225,8 +225,8 @@ impl Painter<'_> {
     fn percentage(&mut self, key: &str, track: Rect, shard: &Shard, kind: RowKind) {
         let percent = explanation::percent(shard.load);
         let is_group = kind == RowKind::Group;
-        let is_all_well = !self.state.shards.iter().any(Shard::is_overloaded)
-            && self.state.requests.failed() == 0;
+        let is_all_well = !self.moment.shards.iter().any(Shard::is_overloaded)
+            && self.moment.requests.failed() == 0;
         let anchor = track.right_center().offset(6.0, 0.0);
         let above_bar = Point::new(anchor.x, track.top - HEADING_RISE);
 
@@ -251,7 +251,7 @@ impl Painter<'_> {
 
     /// Adds a row's wire, which gets busier with its load.
     fn requests(&mut self, key: &str, row: usize, shard: &Shard) {
-        let Self { scene, state, layout } = self;
+        let Self { scene, moment, layout } = self;
         let route = layout.wire(row);
         let tone = request_tone(shard);
         scene.add(format!("{key}/wire"), Link::wire(route));
@@ -260,7 +260,7 @@ impl Painter<'_> {
         let route = route.reversed().until(0.7).reversed();
         let density = 0.5 * shard.load.min(MAX_LOAD).sqrt();
         let stream = Stream { route, density, radius: layout.canvas.pick(3.5, 5.5), tone };
-        stream.draw(scene, &format!("{key}/requests"), &state.snapshot);
+        stream.draw(scene, &format!("{key}/requests"), &moment.snapshot);
     }
 
     /// Adds a row's bar: the hottest key's load, the other keys' load, and the excess.
@@ -275,7 +275,7 @@ impl Painter<'_> {
         } else {
             "queued"
         };
-        let hot_name = if self.state.params.salt > 1 { "subkey" } else { "hot key" };
+        let hot_name = if self.moment.params.salt > 1 { "subkey" } else { "hot key" };
 
         for (part, name, [from, to], tone) in [
             ("hot", hot_name, [0.0, hot], HOT),

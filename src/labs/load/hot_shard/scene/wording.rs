@@ -5,7 +5,7 @@ use hb_sim::prose::machine_letter;
 
 use crate::hot_shard::HotShard;
 use crate::hot_shard::explanation::percent;
-use crate::hot_shard::state::{Shard, State};
+use crate::hot_shard::moment::{Shard, Moment};
 
 /// Says how many requests the users send, and of what kind.
 pub(super) fn traffic(params: &HotShard) -> String {
@@ -18,22 +18,22 @@ pub(super) fn traffic(params: &HotShard) -> String {
 }
 
 /// Returns the text equivalent of one strategy's picture.
-pub(super) fn description(state: &State<'_>) -> String {
-    let params = state.params;
+pub(super) fn description(moment: &Moment<'_>) -> String {
+    let params = moment.params;
     let mut sentences = vec![format!(
         "With {} sharding, users send {} requests per second to {} shards, which can each \
          handle {}.",
-        state.strategy.id(),
+        moment.strategy.id(),
         format::number(params.rate.into()),
         params.shards,
         format::number(params.capacity.into()),
     )];
-    if let Some(shard) = state.busiest() {
+    if let Some(shard) = moment.busiest() {
         sentences.push(format!(
             "{} is the busiest, at {} of its capacity, and the mean is {}.",
             shard.name(),
             percent(shard.load),
-            percent(state.mean)
+            percent(moment.mean)
         ));
     }
     sentences.join(" ")

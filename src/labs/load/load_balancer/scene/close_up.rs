@@ -10,7 +10,7 @@ use hb_sim::cast;
 
 use super::{INLET_SHARE, wire, wording};
 use crate::load_balancer::explanation::name;
-use crate::load_balancer::pool::{Pool, Server};
+use crate::load_balancer::moment::{Pool, Server};
 
 const MAX_SERVERS: usize = 3;
 /// A slot has room for a request's number if it has two digits.

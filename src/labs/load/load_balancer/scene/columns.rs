@@ -11,7 +11,7 @@ use hb_sim::prose::machine_letter;
 use super::layout::Layout;
 use super::{BALANCER, INLET_SHARE, wire, wording};
 use crate::load_balancer::explanation::name;
-use crate::load_balancer::pool::{MAX_SHOWN, Pool, Server};
+use crate::load_balancer::moment::{MAX_SHOWN, Pool, Server};
 
 /// Adds a column for each pool.
 pub(super) fn draw(scene: &mut Scene, canvas: Canvas, pools: &[Pool<'_>]) {

@@ -3,7 +3,7 @@
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 use hb_service_lab::scene::Station;
 
-use crate::load_balancer::pool::{MAX_SHOWN, Pool};
+use crate::load_balancer::moment::{MAX_SHOWN, Pool};
 
 /// The places of one pool's parts.
 pub(super) struct Layout {

@@ -13,7 +13,7 @@ use hb_sim::{History, Micros};
 
 use super::LoadBalancer;
 use super::explanation::name;
-use super::pool::{Pool, Server, Trouble};
+use super::moment::{Pool, Server, Trouble};
 
 /// One line that forks into three arrows.
 const BALANCER: Icon = Icon::Pictogram(

@@ -6,7 +6,7 @@ use hb_sim::prose::machine_letter;
 use hb_sim::{Explanation, Micros};
 
 use crate::load_balancer::explanation::{format_error_rate, name};
-use crate::load_balancer::pool::{Pool, Trouble};
+use crate::load_balancer::moment::{Pool, Trouble};
 
 /// Returns a word for what is wrong with a server.
 pub(super) const fn trouble(trouble: Trouble) -> &'static str {

@@ -6,37 +6,37 @@ use hb_sim::Micros;
 
 use super::{NEW, RETRY};
 use crate::retry_storm::params::{self, FailureMode};
-use crate::retry_storm::state::State;
+use crate::retry_storm::moment::Moment;
 
 /// The least height of the chart, as a multiple of the capacity. It has room for the default storm,
 /// so that the scale doesn't hint at whether one is coming.
 const MIN_SCALE: f64 = 2.1;
 
 /// Adds the load so far, with and without the retries.
-pub(super) fn draw(scene: &mut Scene, state: &State<'_>, bounds: Rect) {
-    let recording = state.snapshot.recording;
+pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, bounds: Rect) {
+    let recording = moment.snapshot.recording;
     let report = &recording.report;
     let across = |at: Micros| at.progress(Micros::ZERO, recording.setup.workload.duration);
 
-    let peak = report.series(state.service_scope).map(Stats::offered).fold(0.0, f64::max);
-    let scale = if state.is_contention() { peak } else { peak.max(MIN_SCALE * state.capacity()) };
+    let peak = report.series(moment.service_scope).map(Stats::offered).fold(0.0, f64::max);
+    let scale = if moment.is_contention() { peak } else { peak.max(MIN_SCALE * moment.capacity()) };
     let trend = |scope, tone| {
         let intervals = report.intervals.iter().zip(report.series(scope));
-        let past = intervals.take(recording.completed(state.snapshot.at));
+        let past = intervals.take(recording.completed(moment.snapshot.at));
         let points = past.map(|(interval, stats)| (across(interval.end), stats.offered() / scale));
         Trend { bounds, points: points.collect(), tone }
     };
-    let load = trend(state.service_scope, RETRY);
+    let load = trend(moment.service_scope, RETRY);
 
-    if let Some(period) = state.fault {
+    if let Some(period) = moment.fault {
         let [left, right] = period.map(|at| load.position((across(at), 0.0)).x);
-        fault(scene, state, Rect { left, right, ..bounds });
+        fault(scene, moment, Rect { left, right, ..bounds });
     }
 
     let new = trend(Scope::Overall, NEW);
     let mut titles = vec!["Load over time"];
-    if !state.is_burst {
-        let ends = [0.0, 1.0].map(|across| load.position((across, state.capacity() / scale)));
+    if !moment.is_burst {
+        let ends = [0.0, 1.0].map(|across| load.position((across, moment.capacity() / scale)));
         scene.add("chart/capacity", Mark::lines([ends], Tone::Ink).dashed());
         let label = Label::note("service capacity", ends[1].offset(-4.0, -10.0)).align(Align::End);
         if crosses(&load, label.bounds()) || crosses(&new, label.bounds()) {
@@ -50,7 +50,7 @@ pub(super) fn draw(scene: &mut Scene, state: &State<'_>, bounds: Rect) {
     let titles = titles.into_iter().map(|title| Label::note(title, corner).align(Align::End));
     scene.add_first_that_fits("chart/title", titles);
 
-    if !state.is_burst {
+    if !moment.is_burst {
         name_band(scene, "new requests", &new, None);
         name_band(scene, "retries", &load, Some(&new));
     }
@@ -83,8 +83,8 @@ fn name_band(scene: &mut Scene, name: &str, upper: &Trend, lower: Option<&Trend>
 }
 
 /// Shades the period of the scheduled fault.
-fn fault(scene: &mut Scene, state: &State<'_>, band: Rect) {
-    let name = match state.config.get(params::FAILURE_MODE) {
+fn fault(scene: &mut Scene, moment: &Moment<'_>, band: Rect) {
+    let name = match moment.config.get(params::FAILURE_MODE) {
         FailureMode::Stall => "service stalls",
         FailureMode::Crash => "service is down",
     };

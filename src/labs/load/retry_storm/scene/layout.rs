@@ -6,7 +6,7 @@ use hb_service_lab::scene::Station;
 use hb_sim::Micros;
 
 use crate::retry_storm::params;
-use crate::retry_storm::state::State;
+use crate::retry_storm::moment::Moment;
 
 /// The places of the parts.
 pub(super) struct Layout {
@@ -21,10 +21,10 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    pub fn new(canvas: Canvas, state: &State<'_>) -> Self {
+    pub fn new(canvas: Canvas, moment: &Moment<'_>) -> Self {
         // A burst shows only over time, and without a fault the load is a flat line.
-        let has_fault = state.config.get(params::FAULT_DURATION) > Micros::ZERO;
-        let has_chart = state.is_burst || (canvas == Canvas::Wide && has_fault);
+        let has_fault = moment.config.get(params::FAULT_DURATION) > Micros::ZERO;
+        let has_chart = moment.is_burst || (canvas == Canvas::Wide && has_fault);
         let chart =
             canvas.pick(Rect::new(12.0, 222.0, 312.0, 42.0), Rect::new(28.0, 324.0, 604.0, 70.0));
 

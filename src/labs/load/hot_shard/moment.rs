@@ -63,7 +63,7 @@ impl Shard {
 }
 
 /// The database under one sharding strategy. Everything is measured over [`Self::period`].
-pub(super) struct State<'a> {
+pub(super) struct Moment<'a> {
     pub params: &'a HotShard,
     pub strategy: Strategy,
     pub snapshot: Snapshot<'a>,
@@ -83,7 +83,7 @@ pub(super) struct State<'a> {
     pub is_resharded: bool,
 }
 
-impl<'a> State<'a> {
+impl<'a> Moment<'a> {
     /// Reads the recording of `strategy` at `at`.
     pub fn read(
         params: &'a HotShard,

@@ -16,7 +16,7 @@ const MAX_ON_WIRE: u64 = 8;
 const RECENT_INTERVALS: u64 = 8;
 
 /// The system at one time.
-pub(super) struct State<'a> {
+pub(super) struct Moment<'a> {
     pub params: &'a Params,
     pub snapshot: Snapshot<'a>,
     pub server: Instance,
@@ -30,7 +30,7 @@ pub(super) struct State<'a> {
     pub is_held_back: bool,
 }
 
-impl<'a> State<'a> {
+impl<'a> Moment<'a> {
     /// Reads the run at `at`. Returns `None` if it couldn't be simulated.
     pub fn read(world: &'a Backpressure, at: Micros) -> Option<Self> {
         let params = &world.params;

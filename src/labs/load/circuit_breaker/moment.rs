@@ -104,7 +104,7 @@ pub(super) enum Pages {
 }
 
 /// The store at one time.
-pub(super) struct State<'a> {
+pub(super) struct Moment<'a> {
     pub snapshot: Snapshot<'a>,
     /// Web, product, and delivery.
     pub services: [Service; 3],
@@ -114,7 +114,7 @@ pub(super) struct State<'a> {
     pub queued: u64,
 }
 
-impl<'a> State<'a> {
+impl<'a> Moment<'a> {
     /// Reads `store`, which must be the world at `at`.
     pub fn read(store: &'a Store, at: Micros) -> Self {
         let recording = store.recording();

@@ -12,7 +12,7 @@ use super::world::World;
 const WINDOW: Micros = Micros::from_millis(500);
 
 /// The system at one time. Its statistics are recent, or cover the run so far if it's a burst.
-pub(super) struct State<'a> {
+pub(super) struct Moment<'a> {
     pub config: &'a Config,
     pub snapshot: Snapshot<'a>,
     /// Whether all the clients start together, so that totals say more than rates.
@@ -35,7 +35,7 @@ pub(super) struct State<'a> {
     pub fault: Option<[Micros; 2]>,
 }
 
-impl<'a> State<'a> {
+impl<'a> Moment<'a> {
     /// Reads the run at `at`. Returns `None` if it couldn't be simulated.
     pub fn read(world: &'a World, at: Micros) -> Option<Self> {
         let config = &world.params.config;
