@@ -3,14 +3,46 @@
 mod picture;
 mod series;
 
+use hb_diagram::scene::{Canvas, Scene, Stat};
 use hb_service_lab::{Recording, ServiceLab, ServiceWorld, to_millis};
 use hb_service_sim::{Scope, Stats};
+use hb_sim::{History, Micros, Run};
 
 pub use self::series::{ChartSpec, Line, Measure, Role, Series, Unit, fault_periods, flush_times};
-use crate::{Editor, Frame, View};
+use crate::{Editor, Frame, Placement, View};
 
 /// The ID of the view that [`trace`] creates.
 pub const TRACE: &str = "trace";
+
+/// Draws a scene that includes the instance with this index, if there is one.
+pub type DrawPinned<L> = fn(&History<ServiceWorld<L>>, Micros, Canvas, Option<usize>) -> Scene;
+
+/// Like [`View::scene`], for a component that can have too many instances to draw. While it does,
+/// a menu in the workbench brings any of them into the picture, where the reader can act on it.
+pub fn scene_with_pin<L: ServiceLab>(
+    name: &'static str,
+    draw: DrawPinned<L>,
+    stats: fn(&History<ServiceWorld<L>>, Micros) -> Vec<Stat>,
+    hides_instances: fn(&L) -> bool,
+) -> View {
+    let names = move |frame: &Frame<'_, ServiceWorld<L>>| {
+        if frame.placement != Placement::Workbench || !hides_instances(&frame.history.last().params)
+        {
+            return Vec::new();
+        }
+        let Run { lab, config, .. } = &frame.run;
+        let instances = (1..=(lab.nodes)(config)).map(|node| (lab.node_name)(config, node));
+        std::iter::once("Any in trouble".to_owned()).chain(instances).collect()
+    };
+
+    View::picture(View::SCENE, name, move |frame: &Frame<'_, ServiceWorld<L>>, canvas| {
+        let pinned =
+            frame.option.checked_sub(1).filter(|_| hides_instances(&frame.history.last().params));
+        draw(frame.history, frame.at, canvas, pinned)
+    })
+    .with_stats(move |frame| stats(frame.history, frame.at))
+    .with_options("Keep in view", names)
+}
 
 /// Creates a view of charts over time. Two fit, so a menu chooses which goes under the first.
 pub fn charts<L: ServiceLab>(

@@ -16,9 +16,10 @@ fn credits_hold_throughput_as_load_rises() {
     browser().run_test(|session| async move {
         lab::open_run(&session, "backpressure", "scenario=credits;at=end").await;
         lab::select_visualization(&session, "backpressure", "curve").await;
-        session.wait_for_text(".backpressure-value", "120%").await;
-        nudge(&session, ".backpressure").await;
-        session.wait_for_text(".backpressure-value", "121%").await;
+        scene::wait_for_text(&session, "120%").await;
+        session.execute(&format!("{}.querySelector('[role=slider]').focus()", scene::CANVAS)).await;
+        session.press_key(Key::Right).await;
+        scene::wait_for_text(&session, "121%").await;
         session.wait_for_text("#lab-backpressure", "Credits hold the producer to 102").await;
     });
 }

@@ -2,24 +2,22 @@
 
 use fantoccini::key::Key;
 
-use crate::support::lab;
 use crate::support::session::browser;
+use crate::support::{lab, scene};
 
 #[test]
 fn retry_budget_ends_the_storm_and_an_instance_can_be_crashed() {
     browser().run_test(|session| async move {
         session.set_viewport_width(360).await;
-        lab::open_run(&session, "retry-storm", "scenario=backoff;view=system").await;
+        lab::open_run(&session, "retry-storm", "scenario=backoff").await;
         session.wait_for_text("#lab-retry-storm", "Still down").await;
         session.set("[data-parameter=budget]", "10").await;
         session.wait_for_text("#lab-retry-storm", "Recovered after").await;
-        session.click(".architecture [data-node='2']").await;
+        scene::select(&session, "Inventory B").await;
         session.click("[data-command=rewind]").await;
         session.click("[data-selection-action=crash]").await;
-        let is_down = "document.querySelector('.architecture [aria-label*=\": down\"]')?.dataset.node === '2'";
+        let is_down = "!!document.querySelector('[data-view=scene] [aria-label*=\"Inventory B has crashed\"]')";
         session.wait_until("the second instance is down", is_down).await;
-        let is_moving = "document.querySelector('.architecture-requests').getAnimations().length > 0";
-        session.wait_until("requests move", is_moving).await;
     });
 }
 
@@ -41,18 +39,14 @@ fn a_drag_keeps_the_last_result_until_the_next_is_ready() {
 #[test]
 fn keyboard_picks_a_request_from_a_chart() {
     browser().run_test(|session| async move {
-        lab::open_run(&session, "retry-storm", "scenario=storm;at=3s;view=system").await;
-        session.wait_for_text("[data-command=trace]", "at 3 s").await;
+        lab::open_run(&session, "retry-storm", "scenario=storm;at=3s;view=trace").await;
+        session.wait_for_text(".metric-title", "at 3 s").await;
         session.execute("document.querySelector('.metric-plot').focus()").await;
         session.press_key(Key::Right).await;
         let in_step = "[...document.querySelectorAll('.metric-plot')].every(e => e.ariaValueText.startsWith('3.1 s'))";
         session.wait_until("all charts share the cursor", in_step).await;
-        session.press_key(Key::Tab).await;
-        session.press_key(Key::Enter).await;
         session.wait_for_text(".waterfall", "failed after 1.5 s (timeout)").await;
         session.wait_for_text(".waterfall", "retry 2").await;
-        let has_focus = "document.activeElement.matches('[data-view=trace] .metric-plot')";
-        session.wait_until("the focus follows", has_focus).await;
         session.press_key(Key::Home).await;
         session.press_key(Key::Right).await;
         session.wait_for_text(".waterfall", "succeeded in").await;

@@ -1,7 +1,7 @@
 //! The words for each outcome.
 
-use hb_service_sim::Stats;
 use hb_service_lab::format;
+use hb_service_sim::Stats;
 use hb_sim::Explanation;
 use hb_sim::prose::{count_of, format_thousands};
 
@@ -86,8 +86,10 @@ impl Outcome<'_> {
             clauses.push(format!("{} failed because of a crash", share(lost, totals)));
         }
         if moment.is_backed_up() && totals.started > 0 {
-            clauses
-                .push(format!("{} are still queued", format_thousands(moment.server.queued as u64)));
+            clauses.push(format!(
+                "{} are still queued",
+                format_thousands(moment.server.queued as u64)
+            ));
         }
 
         let last = clauses.pop()?;

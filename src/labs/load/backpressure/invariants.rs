@@ -1,7 +1,7 @@
 //! The lab's invariants.
 
-use hb_service_sim::Scope;
 use hb_service_lab::Period;
+use hb_service_sim::Scope;
 use hb_sim::prose::format_thousands;
 use hb_sim::{Property, Violation, violated};
 

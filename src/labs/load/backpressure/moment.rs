@@ -1,8 +1,8 @@
 //! What is true of the producer, the queue, and the server at one time.
 
-use hb_service_sim::{FaultKind, Node, Scope, Stats};
 use hb_service_lab::Period;
 use hb_service_lab::scene::{Instance, Snapshot};
+use hb_service_sim::{FaultKind, Node, Scope, Stats};
 use hb_sim::{Micros, cast};
 
 use super::world::{INTERVALS, ORDINARY, SERVER};

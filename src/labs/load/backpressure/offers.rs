@@ -34,23 +34,19 @@ pub(super) fn offers(run: &Run, selection: ActionTarget) -> Vec<Offer> {
 
 #[cfg(test)]
 mod tests {
-    use hb_sim::DynHistory;
-    use hb_sim::offer::Effect;
+    use hb_test_support::accept;
 
     use super::*;
 
     hb_test_support::lab_helpers!(crate::backpressure::Backpressure);
 
-    fn effect(link: &str, selection: ActionTarget, id: &str) -> Option<Effect> {
-        let run = parse_run(link);
-        let offers = simulate(link).offers(&run, run.cursor, selection);
-        offers.into_iter().find(|offer| offer.id == id).map(|offer| offer.effect)
-    }
-
     #[test]
     fn the_server_offers_another_queue_discipline() {
-        let offer = effect("scenario=small-overload", ActionTarget::Node(1), "order");
-        let Some(Effect::Rerun(run)) = offer else { panic!("no rerun") };
+        let run = accept(
+            &parse_run("scenario=small-overload"),
+            ActionTarget::Node(1),
+            "Rerun: newest first (LIFO)",
+        );
         assert_eq!(run.config.get(params::ORDER), QueueOrder::Lifo);
     }
 }

@@ -1,12 +1,12 @@
 //! What has become of the excess load by one moment, and why.
 
-use hb_service_sim::{Change, Failure, FaultKind, Scope, Stats};
 use hb_service_lab::Period;
+use hb_service_sim::{Change, Failure, FaultKind, Scope, Stats};
 use hb_sim::{History, Micros};
 
 use super::invariants::{KEEPS_UP, MAX_QUEUE};
-use super::params::QueueOrder;
 use super::moment::Moment;
+use super::params::QueueOrder;
 use super::world::{Backpressure, CRITICAL, LATENCY_TARGET};
 
 /// What has happened by one moment.

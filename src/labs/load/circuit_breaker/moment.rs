@@ -1,8 +1,8 @@
 //! What is true of the store's services and pages at one time.
 
-use hb_service_sim::{BreakerState, Call, Change, Counter, FaultKind, Scope, Stats};
 use hb_service_lab::scene::Snapshot;
 use hb_service_lab::{Period, Recording};
+use hb_service_sim::{BreakerState, Call, Change, Counter, FaultKind, Scope, Stats};
 use hb_sim::Micros;
 
 use super::params::FailureMode;

@@ -1,8 +1,8 @@
 //! What the reader can do to a service, and to the call between two of them.
 
-use hb_service_sim::Call;
 use hb_service_lab::format;
 use hb_service_lab::offers::{standard, toggle};
+use hb_service_sim::Call;
 use hb_sim::{ActionTarget, Micros, Offer, Param, ParamValue, Run};
 
 use super::params::{self, FailureMode, Placement};
@@ -119,18 +119,12 @@ impl SelectedCall<'_> {
 
 #[cfg(test)]
 mod tests {
-    use hb_sim::DynHistory;
     use hb_sim::offer::Effect;
+    use hb_test_support::offers_at;
 
     use super::*;
 
     hb_test_support::lab_helpers!(crate::circuit_breaker::world::Store);
-
-    fn effect(link: &str, selection: ActionTarget, id: &str) -> Option<Effect> {
-        let run = parse_run(link);
-        let offers = simulate(link).offers(&run, run.cursor, selection);
-        offers.into_iter().find(|offer| offer.id == id).map(|offer| offer.effect)
-    }
 
     #[test]
     fn protecting_one_call_leaves_the_other_as_it_is() {
@@ -141,7 +135,10 @@ mod tests {
             ("timeout=200ms;timeout-on=product", (short, Placement::Both)),
             ("timeout=200ms;timeout-on=both", (short, Placement::Product)),
         ] {
-            let offer = effect(&format!("length=3s;{link}"), ActionTarget::Link(2, 3), "timeout");
+            let offer =
+                offers_at(&parse_run(&format!("length=3s;{link}")), ActionTarget::Link(2, 3))
+                    .into_iter()
+                    .find_map(|offer| (offer.id == "timeout").then_some(offer.effect));
             let Some(Effect::Rerun(run)) = offer else { panic!("no rerun") };
             assert_eq!(
                 (run.config.get(params::TIMEOUT), run.config.get(params::TIMEOUT_ON)),

@@ -1,12 +1,12 @@
 //! What has become of the store's pages at one moment, and why.
 
-use hb_service_sim::{BreakerState, Change, Counter, Failure, FaultKind, Scope, Stats};
 use hb_service_lab::{Period, Recording};
+use hb_service_sim::{BreakerState, Change, Counter, Failure, FaultKind, Scope, Stats};
 use hb_sim::{History, Micros};
 
 use super::invariants::NO_CASCADE;
+use super::moment::{Moment, Pages};
 use super::params::FailureMode;
-use super::moment::{Pages, Moment};
 use super::world::{self, PRODUCT, Store, Tier, WEB};
 
 /// How far back the outcome looks to judge whether pages are loading.

@@ -1,7 +1,7 @@
 //! The words for each outcome.
 
-use hb_service_sim::Change;
 use hb_service_lab::format;
+use hb_service_sim::Change;
 use hb_sim::{Explanation, capitalize};
 
 use super::invariants::ALL_SERVED;

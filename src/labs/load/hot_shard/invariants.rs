@@ -1,7 +1,7 @@
 //! The lab's invariants.
 
-use hb_service_sim::{Failure, Stats};
 use hb_service_lab::{Period, Recording, ServiceWorld};
+use hb_service_sim::{Failure, Stats};
 use hb_sim::{Micros, Property, Violation, violated};
 
 use super::HotShard;

@@ -4,6 +4,7 @@ mod declaration;
 mod explanation;
 mod invariants;
 mod loads;
+mod moment;
 mod offers;
 mod outcome;
 mod params;
@@ -11,7 +12,6 @@ mod params;
 mod random_tests;
 pub mod scene;
 mod setup;
-mod moment;
 #[cfg(test)]
 mod tests;
 mod views;
@@ -19,5 +19,5 @@ mod world;
 
 pub use declaration::{LAB, Metric};
 pub use loads::Loads;
-pub use world::HotShard;
 pub use views::views;
+pub use world::HotShard;

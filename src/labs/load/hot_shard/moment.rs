@@ -1,8 +1,8 @@
 //! What is true of the shards at one time.
 
-use hb_service_sim::{Change, Failure, FaultKind, Node, Scope, Stats};
 use hb_service_lab::scene::{Instance, Snapshot};
 use hb_service_lab::{Period, Recording, format};
+use hb_service_sim::{Change, Failure, FaultKind, Node, Scope, Stats};
 use hb_sim::Micros;
 
 use super::params::Strategy;
@@ -141,7 +141,8 @@ impl<'a> Moment<'a> {
     }
 
     /// Splits the shards into those to draw in at most `rows`, and those that share the last row.
-    pub fn partition(&self, rows: usize) -> [Vec<&Shard>; 2] {
+    /// The shard whose index is `pinned` always gets a row.
+    pub fn partition(&self, rows: usize, pinned: Option<usize>) -> [Vec<&Shard>; 2] {
         let mut shown: Vec<&Shard> = self.shards.iter().collect();
         if shown.len() <= rows {
             return [shown, Vec::new()];
@@ -150,7 +151,8 @@ impl<'a> Moment<'a> {
         // Ranking by the exact load would reshuffle the rows whenever the loads are about even.
         let is_hot = |shard: &Shard| shard.load > MIN_HOT_LOAD.max(HOT_MEAN_RATIO * self.mean);
         shown.sort_by_key(|shard| {
-            (shard.instance.faults.is_empty(), !shard.is_overloaded(), !is_hot(shard))
+            let is_pinned = pinned == Some(shard.number() - 1);
+            (!is_pinned, shard.instance.faults.is_empty(), !shard.is_overloaded(), !is_hot(shard))
         });
         let rest = shown.split_off(rows.saturating_sub(1));
         shown.sort_by_key(|shard| shard.number());

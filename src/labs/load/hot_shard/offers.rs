@@ -6,8 +6,8 @@ use hb_sim::{ActionKind, ActionTarget, Offer, Run, cast};
 
 use super::HotShard;
 use super::declaration::{MOVE, SPLIT};
-use super::params::Strategy;
 use super::moment::Moment;
+use super::params::Strategy;
 
 type World = ServiceWorld<HotShard>;
 
@@ -51,29 +51,29 @@ fn is_idle(moment: &Moment<'_>, node: u16) -> bool {
     moment.params.strategy != Strategy::All
         && moment.unmeasured.is_none()
         && moment.requests.started > 0
-        && moment.shards.iter().any(|shard| shard.number() == usize::from(node) && shard.load <= 0.0)
+        && moment
+            .shards
+            .iter()
+            .any(|shard| shard.number() == usize::from(node) && shard.load <= 0.0)
 }
 
 #[cfg(test)]
 mod tests {
-    use hb_sim::DynHistory;
     use hb_sim::offer::Effect;
+    use hb_test_support::offers_at;
 
     use super::*;
 
     hb_test_support::lab_helpers!(World);
 
-    fn effect(link: &str, selection: ActionTarget, id: &str) -> Option<Effect> {
-        let run = parse_run(link);
-        let offers = simulate(link).offers(&run, run.cursor, selection);
-        offers.into_iter().find(|offer| offer.id == id).map(|offer| offer.effect)
-    }
-
     #[test]
     fn a_split_goes_to_the_busiest_shard_or_says_why_not() {
         let split = |at: &str, selection| {
             let link = format!("scenario=timestamps;strategy=range;rate=1000;at={at}");
-            effect(&link, selection, "split").unwrap()
+            offers_at(&parse_run(&link), selection)
+                .into_iter()
+                .find_map(|offer| (offer.id == "split").then_some(offer.effect))
+                .unwrap()
         };
 
         assert!(matches!(

@@ -5,8 +5,8 @@ use hb_sim::{History, Micros};
 
 use super::HotShard;
 use super::invariants::ALL_SERVED;
+use super::moment::{Moment, Shard};
 use super::params::{Pattern, Strategy};
-use super::moment::{Shard, Moment};
 
 /// Above this mean load, an overload is blamed on the number of shards instead of on skew.
 const NEARLY_FULL: f64 = 0.99;

@@ -1,7 +1,7 @@
 //! The lab's invariants.
 
-use hb_service_sim::Stats;
 use hb_service_lab::ServiceWorld;
+use hb_service_sim::Stats;
 use hb_sim::prose::format_thousands;
 use hb_sim::{Property, Violation, violated};
 

@@ -1,13 +1,14 @@
 //! Load balancing: two identical server pools get the same arrivals under different
 //! policies. Every request is followed to its response, even past the end of the run.
 
+mod charts;
 mod declaration;
 mod explanation;
 mod invariants;
+mod moment;
 mod offers;
 mod outcome;
 mod params;
-mod moment;
 #[cfg(test)]
 mod random_tests;
 pub mod scene;
@@ -18,5 +19,5 @@ mod world;
 
 pub use declaration::LAB;
 use declaration::Metric;
-pub use world::LoadBalancer;
 pub use views::views;
+pub use world::LoadBalancer;

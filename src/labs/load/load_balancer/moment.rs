@@ -1,8 +1,8 @@
 //! What the simulator has recorded about one pool by one time. The outcome and the scene share it.
 
-use hb_service_sim::{Change, Event, Failure, FaultKind, Node, Scope, Stats};
 use hb_service_lab::scene::{Instance, Snapshot};
 use hb_service_lab::{Period, Recording, ServiceWorld};
+use hb_service_sim::{Change, Event, Failure, FaultKind, Node, Scope, Stats};
 use hb_sim::{History, Micros, cast};
 
 use super::invariants::has_many_errors;
@@ -85,7 +85,6 @@ pub(super) struct Pool<'a> {
 impl<'a> Pool<'a> {
     /// Reads both pools, or only one if they have the same policy and so are identical.
     pub fn read_all(history: &'a History<ServiceWorld<LoadBalancer>>, at: Micros) -> Vec<Self> {
-        let at = at.min(history.end());
         let world = history.start();
         let lab = &world.params;
 

@@ -1,9 +1,9 @@
 //! What the reader can do to a server, and to the load balancers.
 
-use hb_service_sim::FaultKind;
 use hb_service_lab::ServiceWorld;
 use hb_service_lab::actions::RESTART;
 use hb_service_lab::offers::{standard, toggle};
+use hb_service_sim::FaultKind;
 use hb_sim::{ActionTarget, Micros, Offer, Run};
 
 use super::params::{self, Condition};
@@ -67,22 +67,20 @@ fn last_server(world: &World, run: &Run, selection: ActionTarget) -> Vec<Offer> 
 
 #[cfg(test)]
 mod tests {
-    use hb_sim::DynHistory;
     use hb_sim::offer::Effect;
+    use hb_test_support::offers_at;
 
     use super::*;
 
     hb_test_support::lab_helpers!(World);
 
-    fn effect(link: &str, selection: ActionTarget, id: &str) -> Option<Effect> {
-        let run = parse_run(link);
-        let offers = simulate(link).offers(&run, run.cursor, selection);
-        offers.into_iter().find(|offer| offer.id == id).map(|offer| offer.effect)
-    }
-
     #[test]
     fn only_the_last_server_can_fail_fast() {
-        let offer = |node| effect("at=end", ActionTarget::Node(node), "last-server");
+        let offer = |node| {
+            offers_at(&parse_run("at=end"), ActionTarget::Node(node))
+                .into_iter()
+                .find_map(|offer| (offer.id == "last-server").then_some(offer.effect))
+        };
         assert_eq!(offer(1), None);
         let Some(Effect::Rerun(run)) = offer(4) else { panic!("no rerun") };
         assert_eq!(run.config.get(params::CONDITION), Condition::Failing);
@@ -90,7 +88,9 @@ mod tests {
 
     #[test]
     fn a_server_cannot_restart_before_it_joins() {
-        let restart = effect("last-server=cold;at=10ms", ActionTarget::Node(4), "restart");
+        let restart = offers_at(&parse_run("last-server=cold;at=10ms"), ActionTarget::Node(4))
+            .into_iter()
+            .find_map(|offer| (offer.id == "restart").then_some(offer.effect));
         assert!(matches!(restart, Some(Effect::Refuse(_))));
     }
 }

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use hb_service_sim::{Change, Failure, FaultKind, Scope, Stats};
 use hb_service_lab::{FailureSource, Period, ServiceWorld};
+use hb_service_sim::{Change, Failure, FaultKind, Scope, Stats};
 use hb_sim::{History, Micros, cast};
 
 use super::invariants::FEW_ERRORS;
-use super::params::Policy;
 use super::moment::{Pool, Server, Trouble};
+use super::params::Policy;
 use super::world::{LoadBalancer, SERVER};
 
 /// A failing server attracts requests if it gets more than this multiple of any other's.

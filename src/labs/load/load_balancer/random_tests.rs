@@ -1,8 +1,8 @@
 //! Checks the picture and the outcome of random runs against the recordings.
 
 use hb_diagram::scene::Scene;
-use hb_service_sim::{Change, FaultKind, Scope, Stats};
 use hb_service_lab::{Period, ServiceWorld};
+use hb_service_sim::{Change, FaultKind, Scope, Stats};
 use hb_sim::prose::machine_letter;
 use hb_test_support::Sample;
 

@@ -10,7 +10,8 @@ use super::{LoadBalancer, Metric};
 hb_test_support::lab_helpers!(ServiceWorld<LoadBalancer>);
 
 fn finding(link: &str) -> Finding {
-    Outcome::at(&simulate(link), parse_run(link).cursor).finding
+    let history = simulate(link);
+    Outcome::at(&history, parse_run(link).cursor.min(history.end())).finding
 }
 
 #[test]

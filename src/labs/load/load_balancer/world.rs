@@ -1,10 +1,10 @@
 //! The two pools, and how they compare.
 
+use hb_service_lab::{Recording, ServiceLab, ServiceWorld, Setup, scene, to_millis};
 use hb_service_sim::{
     Arrivals, BalancerConfig, BalancerPolicy, Call, Client, Design, Distribution, Fault, FaultKind,
     OutlierEjection, Scope, Service, Stats, Step, Traffic, Warmup, Workload,
 };
-use hb_service_lab::{Recording, ServiceLab, ServiceWorld, Setup, scene, to_millis};
 use hb_sim::prose::capitalize;
 use hb_sim::{ActionTarget, Config, Explanation, History, Lab, Micros, Offer, Property, Run, cast};
 

@@ -1,13 +1,13 @@
 //! The words for each outcome.
 
-use hb_service_sim::Stats;
 use hb_service_lab::format::{self, duration};
+use hb_service_sim::Stats;
 use hb_sim::prose::{count_of, format_thousands};
 use hb_sim::{Explanation, Micros};
 
 use super::invariants::RECOVERS;
-use super::outcome::{Finding, Outcome, Status};
 use super::moment::Moment;
+use super::outcome::{Finding, Outcome, Status};
 
 /// From this many requests per second, the last digit would only flicker, so it is rounded off.
 const HIGH_RATE: f64 = 25.0;

@@ -1,7 +1,7 @@
 //! The lab's invariants.
 
-use hb_service_sim::{Counter, Scope, Stats};
 use hb_service_lab::format::duration;
+use hb_service_sim::{Counter, Scope, Stats};
 use hb_sim::prose::count_of;
 use hb_sim::{Micros, Property, Violation, violated};
 

@@ -1,8 +1,10 @@
 //! Retry storms: a service stalls briefly, and retries keep it overloaded.
 
+mod charts;
 mod declaration;
 mod explanation;
 mod invariants;
+mod moment;
 mod offers;
 mod outcome;
 mod params;
@@ -10,12 +12,11 @@ mod params;
 mod random_tests;
 pub mod scene;
 mod setup;
-mod moment;
 #[cfg(test)]
 mod tests;
 mod views;
 mod world;
 
 pub use declaration::{LAB, Metric};
-pub use world::RetryStorm;
 pub use views::views;
+pub use world::RetryStorm;

@@ -1,7 +1,7 @@
 //! What is true of the clients and the service at one time.
 
-use hb_service_sim::{Change, Counter, Failure, FaultKind, Node, Scope, Stats};
 use hb_service_lab::scene::{Instance, Snapshot};
+use hb_service_sim::{Change, Counter, Failure, FaultKind, Node, Scope, Stats};
 use hb_sim::{Config, Micros, cast};
 
 use super::params::{self, Mode};

@@ -24,22 +24,20 @@ pub(super) fn offers(run: &Run, selection: ActionTarget) -> Vec<Offer> {
 
 #[cfg(test)]
 mod tests {
-    use hb_sim::DynHistory;
     use hb_sim::offer::Effect;
+    use hb_test_support::offers_at;
 
     use super::*;
 
     hb_test_support::lab_helpers!(crate::retry_storm::world::World);
 
-    fn effect(link: &str, selection: ActionTarget, id: &str) -> Option<Effect> {
-        let run = parse_run(link);
-        let offers = simulate(link).offers(&run, run.cursor, selection);
-        offers.into_iter().find(|offer| offer.id == id).map(|offer| offer.effect)
-    }
-
     #[test]
     fn retries_can_be_turned_off_except_under_contention() {
-        let offer = |link| effect(link, ActionTarget::World, "attempts");
+        let offer = |link| {
+            offers_at(&parse_run(link), ActionTarget::World)
+                .into_iter()
+                .find_map(|offer| (offer.id == "attempts").then_some(offer.effect))
+        };
         assert_eq!(offer("mode=contention"), None);
         let Some(Effect::Rerun(run)) = offer("rate=50") else { panic!("no rerun") };
         assert_eq!(run.config.get(params::ATTEMPTS), 1);

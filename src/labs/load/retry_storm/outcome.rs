@@ -1,13 +1,13 @@
 //! How the service is doing at one moment, and why.
 
-use hb_service_sim::{Counter, FaultKind, Scope};
 use hb_service_lab::scene::Instance;
+use hb_service_sim::{Counter, FaultKind, Scope};
 use hb_sim::{History, Micros};
 
 use super::invariants::RECOVERS;
+use super::moment::Moment;
 use super::params::{self, Jitter};
 use super::setup::FAULT_START;
-use super::moment::Moment;
 use super::world::{Disruption, World, is_down, outage, peak_retries};
 
 /// The service is degraded if its goodput is below this share of the offered load.
@@ -89,8 +89,9 @@ impl<'a> Outcome<'a> {
 
         // A storm that has kept itself going without a fault isn't blamed on a later one.
         let has_failed_to_recover = history.is_violated(RECOVERS, at);
-        let is_lasting_storm =
-            has_failed_to_recover && !moment.is_stopped() && trouble(&moment) == Some(Finding::Storm);
+        let is_lasting_storm = has_failed_to_recover
+            && !moment.is_stopped()
+            && trouble(&moment) == Some(Finding::Storm);
 
         let mut finding =
             retry_pattern(&moment).or_else(|| fault(&moment).filter(|_| !is_lasting_storm));
@@ -186,7 +187,8 @@ fn fault(moment: &Moment<'_>) -> Option<Finding> {
 /// Finds why recent attempts were late or failed.
 fn trouble(moment: &Moment<'_>) -> Option<Finding> {
     if moment.is_behind() && moment.is_overloaded() {
-        let is_due_to_retries = moment.retries() > 0 && moment.requests.offered() <= moment.capacity();
+        let is_due_to_retries =
+            moment.retries() > 0 && moment.requests.offered() <= moment.capacity();
         Some(if is_due_to_retries { Finding::Storm } else { Finding::TooManyRequests })
     } else if moment.is_behind() || moment.errors() == 0 {
         (moment.abandoned() > 0).then_some(Finding::Backlog)

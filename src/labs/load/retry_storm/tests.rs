@@ -64,7 +64,7 @@ fn limiting_retries_or_queueing_delay_ends_the_storm() {
 fn outage_without_a_fault_does_not_mention_one() {
     let history = simulate("scenario=layers;rate=50;error-rate=100%;fault-duration=0ms;length=5s");
 
-    let outcome = hb_service_lab::explain(&history, Micros::END).headline;
+    let outcome = hb_service_lab::explain(&history, history.end()).headline;
     assert!(outcome.starts_with("The service is down:"), "{outcome}");
 
     let (_, violation) = history.verdicts()[0].violation.as_ref().unwrap();

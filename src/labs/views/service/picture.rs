@@ -43,6 +43,7 @@ pub(super) fn draw(
         chart.add_y_axis(&mut scene, key);
         if index + 1 == panels.len() {
             chart.add_x_axis(&mut scene, "time");
+            panel.name_faults(&mut scene, &chart, recording);
         }
         panel.add_faults(&mut scene, &chart, recording);
         panel.add_lines(&mut scene, &chart);
@@ -135,23 +136,26 @@ impl Panel {
     /// Shades the periods that have a fault, and marks each cache flush.
     fn add_faults(&self, scene: &mut Scene, chart: &Chart, recording: &Recording) {
         let key = &self.heading;
-        let mut starts = Vec::new();
 
         let periods = fault_periods(recording, self.at);
         let bands =
             periods.iter().map(|period| (period.start.0 as f64, period.end.0 as f64, f64::MAX));
         scene.add(format!("{key} faults"), chart.bars(bands, Tone::Red).faint());
-        starts.extend(periods.iter().map(|period| ("fault", period.start)));
 
         for (index, at) in flush_times(recording).filter(|at| *at <= self.at).enumerate() {
             scene.add(
                 format!("{key} flush {index}"),
                 chart.vertical(at.0 as f64, Tone::Red).dashed(),
             );
-            starts.push(("flush", at));
         }
+    }
 
-        for (index, (name, at)) in starts.into_iter().enumerate() {
+    fn name_faults(&self, scene: &mut Scene, chart: &Chart, recording: &Recording) {
+        let faults =
+            fault_periods(recording, self.at).into_iter().map(|period| ("fault", period.start));
+        let flushes = flush_times(recording).filter(|at| *at <= self.at).map(|at| ("flush", at));
+
+        for (index, (name, at)) in faults.chain(flushes).enumerate() {
             // Lines tend to climb after a fault, so the room is before it.
             let anchor = chart.point(at.0 as f64, f64::MAX).offset(-GAP / 2.0, ROW_HEIGHT / 2.0);
             let label = Label::new(name, anchor, Tone::Red).align(Align::End);
@@ -160,7 +164,7 @@ impl Panel {
             } else {
                 label
             };
-            scene.add_first_that_fits(format!("{key} fault name {index}"), [label]);
+            scene.add_first_that_fits(format!("fault name {index}"), [label]);
         }
     }
 }
@@ -181,8 +185,8 @@ const fn tone(role: Role) -> Tone {
 fn styled(line: Mark, role: Role) -> Mark {
     match role {
         Role::Primary | Role::Waiting | Role::Design(0) => line.width(2.0),
-        Role::Good | Role::Design(2) => line.width(3.4),
-        Role::Bad | Role::Design(1) => line.width(3.0).dashed(),
+        Role::Good | Role::Design(1) => line.width(3.4),
+        Role::Bad | Role::Design(2) => line.width(3.0).dashed(),
         Role::Design(3) => line.width(1.0),
         Role::Muted | Role::Limit | Role::Design(_) => line.dashed(),
     }

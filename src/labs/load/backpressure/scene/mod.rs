@@ -8,17 +8,17 @@ mod wording;
 use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Dot, Icon, Label, Link, Pill, Point, Scene, Stat, Tone, Trend,
 };
-use hb_service_sim::Scope;
 use hb_service_lab::format;
 use hb_service_lab::scene::{Instance, Stage, Stream};
+use hb_service_sim::Scope;
 use hb_sim::{History, Micros, capitalize, cast};
 
 use self::layout::Layout;
 use super::Backpressure;
 use super::explanation::share;
+use super::moment::Moment;
 use super::outcome::Finding;
 use super::params::ServiceTime;
-use super::moment::Moment;
 use super::world::{CRITICAL, LATENCY_TARGET, served_in_time};
 
 /// The color of the producer's credits.
@@ -30,7 +30,7 @@ const SERVER_NODE: u16 = 1;
 
 /// Draws the system at `at`.
 pub fn draw(history: &History<Backpressure>, at: Micros, canvas: Canvas) -> Scene {
-    let Some(moment) = Moment::read(history.last(), at.min(history.end())) else {
+    let Some(moment) = Moment::read(history.last(), at) else {
         return Scene::new(canvas, "These settings can’t be simulated.");
     };
     let explanation = hb_service_lab::explain(history, at);
@@ -60,7 +60,7 @@ pub fn draw(history: &History<Backpressure>, at: Micros, canvas: Canvas) -> Scen
 
 /// Returns what has become of the requests so far.
 pub fn stats(history: &History<Backpressure>, at: Micros) -> Vec<Stat> {
-    let so_far = |scope| history.last().recording().until(scope, at.min(history.end()));
+    let so_far = |scope| history.last().recording().until(scope, at);
     let totals = so_far(Scope::Overall);
     let in_time = served_in_time(&totals);
     let stat = |label: &str, count: u64, tone| {

@@ -9,7 +9,8 @@ hb_test_support::lab_helpers!(Backpressure);
 
 /// Draws the end of the small scenario, with these changes.
 fn small_scene(changes: &str) -> Scene {
-    draw(&simulate(&format!("scenario=small-overload;{changes}")), Micros::END, Canvas::Wide)
+    let history = simulate(&format!("scenario=small-overload;{changes}"));
+    draw(&history, history.end(), Canvas::Wide)
 }
 
 #[test]
@@ -93,7 +94,7 @@ fn responses_do_not_linger_after_a_crash() {
 fn the_numbers_show_what_priority_saves() {
     let in_time = |order| {
         let history = simulate(&format!("scenario=priority;order={order}"));
-        let share = stats(&history, Micros::END).pop().unwrap().value;
+        let share = stats(&history, history.end()).pop().unwrap().value;
         share.trim_end_matches('%').parse::<u32>().unwrap()
     };
 

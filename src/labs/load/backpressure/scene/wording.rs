@@ -1,7 +1,7 @@
 //! What the scene says.
 
-use hb_service_sim::Stats;
 use hb_service_lab::format;
+use hb_service_sim::Stats;
 use hb_sim::{Explanation, Micros};
 
 use crate::backpressure::moment::Moment;

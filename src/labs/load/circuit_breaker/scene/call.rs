@@ -3,13 +3,13 @@
 use hb_diagram::scene::{
     Align, Canvas, Dot, Label, Link, Mark, Pill, Point, Rect, Route, Scene, Tone,
 };
-use hb_service_sim::{BreakerState, Failure};
 use hb_service_lab::scene::Stream;
+use hb_service_sim::{BreakerState, Failure};
 use hb_sim::capitalize;
 
 use super::layout::Layout;
 use super::{PROTECTION, wording};
-use crate::circuit_breaker::moment::{Service, Moment};
+use crate::circuit_breaker::moment::{Moment, Service};
 use crate::circuit_breaker::world::PAGES_PER_SECOND;
 
 /// The distance from a call up to the middle of its label.
@@ -32,7 +32,7 @@ pub(super) fn draw(
         switch(scene, &key, route, breaker);
 
         let names = [format!("Breaker {}", breaker.name()), capitalize(breaker.name())];
-        let pills = names.map(|name| Pill::new(name, anchor, tone(breaker)).filled());
+        let pills = names.map(|name| Pill::new(name, anchor, breaker_tone(breaker)).filled());
 
         // A phone has room for two breakers only with their short names.
         let breakers = moment.services.iter().filter(|service| service.breaker.is_some()).count();
@@ -114,9 +114,9 @@ fn switch(scene: &mut Scene, key: &str, route: Route, breaker: BreakerState) {
         BreakerState::Open => 0.16,
     };
     let lever = [hinge, hinge.on_circle(length, turns)];
-    scene.add(format!("{key}/lever"), Mark::lines([lever], tone(breaker)).width(4.0));
+    scene.add(format!("{key}/lever"), Mark::lines([lever], breaker_tone(breaker)).width(4.0));
     for (name, center) in [("hinge", hinge), ("contact", contact)] {
-        let terminal = Dot::new(center, 2.5 + 0.05 * length, tone(breaker));
+        let terminal = Dot::new(center, 2.5 + 0.05 * length, breaker_tone(breaker));
         scene.add(format!("{key}/{name}"), terminal.hollow());
     }
 
@@ -126,7 +126,8 @@ fn switch(scene: &mut Scene, key: &str, route: Route, breaker: BreakerState) {
     scene.add(key, if is_open { Link::idle(onward) } else { Link::arrow(onward, Tone::Blue) });
 }
 
-const fn tone(breaker: BreakerState) -> Tone {
+/// Returns the color of a breaker in this state.
+pub const fn breaker_tone(breaker: BreakerState) -> Tone {
     match breaker {
         BreakerState::Closed => Tone::Navy,
         BreakerState::Open | BreakerState::HalfOpen => PROTECTION,

@@ -2,7 +2,7 @@
 
 use hb_diagram::scene::{Canvas, Point, Rect, Route};
 
-use crate::circuit_breaker::moment::{Service, Moment};
+use crate::circuit_breaker::moment::{Moment, Service};
 
 /// The size of a card, and how far it starts above its actor.
 const CARD_WIDTH: f64 = 72.0;

@@ -15,9 +15,10 @@ use hb_service_lab::format;
 use hb_service_lab::scene::crowd;
 use hb_sim::{History, Micros, capitalize, cast};
 
+pub(super) use self::call::breaker_tone;
 use self::layout::Layout;
+use super::moment::{Moment, Pages, Service};
 use super::params::FailureMode;
-use super::moment::{Pages, Service, Moment};
 use super::world::{self, DELIVERY_NODE, PRODUCT_NODE, Store, WEB_NODE};
 
 /// The color of a bulkhead, of an open breaker, and of the fallback that they cause.
@@ -27,7 +28,6 @@ const FAILURE_DROP: f64 = 31.0;
 
 /// Draws the store at `at`.
 pub fn draw(history: &History<Store>, at: Micros, canvas: Canvas) -> Scene {
-    let at = at.min(history.end());
     let store = history.world_at(at);
     let moment = Moment::read(&store, at);
     let layout = Layout::new(canvas, &moment);
@@ -61,7 +61,6 @@ pub fn draw(history: &History<Store>, at: Micros, canvas: Canvas) -> Scene {
 
 /// Returns what the failure has cost so far.
 pub fn stats(history: &History<Store>, at: Micros) -> Vec<Stat> {
-    let at = at.min(history.end());
     let store = history.world_at(at);
     let moment = Moment::read(&store, at);
 

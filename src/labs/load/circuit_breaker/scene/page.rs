@@ -5,7 +5,7 @@ use hb_service_lab::format;
 
 use super::layout::Layout;
 use super::{PROTECTION, caption};
-use crate::circuit_breaker::moment::{Pages, Moment};
+use crate::circuit_breaker::moment::{Moment, Pages};
 
 /// Adds the window, its contents, and its caption.
 pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, layout: &Layout) {

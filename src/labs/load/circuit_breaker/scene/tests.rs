@@ -9,7 +9,8 @@ hb_test_support::lab_helpers!(Store);
 
 /// Draws the end of a short run.
 fn last_scene(link: &str) -> Scene {
-    draw(&simulate(&format!("{link};length=3s")), Micros::END, Canvas::Wide)
+    let history = simulate(&format!("{link};length=3s"));
+    draw(&history, history.end(), Canvas::Wide)
 }
 
 #[test]
@@ -50,7 +51,7 @@ fn an_open_breaker_gives_up_the_date_to_save_the_page() {
 #[test]
 fn a_phone_has_room_for_two_breakers() {
     let history = simulate("scenario=low-volume;breaker-on=both;window-type=count");
-    let scene = draw(&history, Micros::END, Canvas::Narrow);
+    let scene = draw(&history, history.end(), Canvas::Narrow);
     assert_eq!(scene.text_of("web/call/breaker").unwrap(), "Closed");
     assert_eq!(scene.text_of("product/call/breaker").unwrap(), "Half-open");
     assert_eq!(scene.text_of("product/workers/state").unwrap(), "3% blocked");
@@ -109,7 +110,7 @@ fn pages_are_not_judged_by_the_time_before_a_restart() {
 #[test]
 fn no_pages_are_served_from_the_moment_of_a_crash() {
     let history = simulate("fault=down;length=3s;do=2990ms:crash:n1");
-    assert_eq!(stats(&history, Micros::END)[0].value, "0/s");
+    assert_eq!(stats(&history, history.end())[0].value, "0/s");
 }
 
 #[test]

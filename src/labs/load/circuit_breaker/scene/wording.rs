@@ -1,11 +1,11 @@
 //! What the scene says.
 
-use hb_service_sim::Call;
 use hb_service_lab::format;
+use hb_service_sim::Call;
 use hb_sim::{Explanation, capitalize};
 
-use crate::circuit_breaker::params::FailureMode;
 use crate::circuit_breaker::moment::Moment;
+use crate::circuit_breaker::params::FailureMode;
 
 /// Lists a call's timeout and bulkhead, if it has either.
 pub(super) fn limits(call: &Call) -> Option<String> {

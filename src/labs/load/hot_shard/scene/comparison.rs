@@ -1,6 +1,7 @@
 //! The picture of several strategies: for each one, the users above a line of all the shards.
 
 use hb_diagram::scene::{Actor, Align, Canvas, Icon, Label, Mark, Pill, Rect, Route, Scene, Tone};
+use hb_sim::prose::count_of;
 
 use super::{OTHER, database, target, wording};
 use crate::hot_shard::explanation::percent;
@@ -78,10 +79,10 @@ fn scan(scene: &mut Scene, moment: &Moment<'_>, line: Rect) {
     if moment.is_resharded {
         return;
     }
-    let text = match moment.params.scanned(moment.strategy) {
-        1 => "A scan reads 1 shard".to_owned(),
-        count => format!("A scan reads {count} shards"),
-    };
+    let text = format!(
+        "A scan reads {}",
+        count_of(moment.params.scanned(moment.strategy) as u64, "shard")
+    );
     let label = Label::note(text, line.below(10.0));
     scene.add(format!("{}/scan", moment.strategy.id()), label);
 }

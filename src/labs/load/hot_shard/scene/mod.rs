@@ -13,7 +13,8 @@ use hb_sim::{History, Micros, cast};
 
 use super::HotShard;
 use super::explanation::percent;
-use super::moment::{Shard, Moment};
+use super::moment::{Moment, Shard};
+use super::params::Strategy;
 
 /// The color of the hottest key's requests.
 const HOT: Tone = Tone::Purple;
@@ -22,6 +23,21 @@ const OTHER: Tone = Tone::Blue;
 
 /// Draws the load on the shards at `at`.
 pub fn draw(history: &History<ServiceWorld<HotShard>>, at: Micros, canvas: Canvas) -> Scene {
+    draw_pinned(history, at, canvas, None)
+}
+
+/// Returns whether there are too many shards to draw each one in full.
+pub(super) fn hides_shards(lab: &HotShard) -> bool {
+    lab.strategy != Strategy::All && lab.shards > rows::NARROW_ROWS
+}
+
+/// Like [`draw`], and always includes the shard whose index is `pinned`.
+pub(super) fn draw_pinned(
+    history: &History<ServiceWorld<HotShard>>,
+    at: Micros,
+    canvas: Canvas,
+    pinned: Option<usize>,
+) -> Scene {
     let moments: Vec<Moment<'_>> = moments(history, at).collect();
     let explanation = hb_service_lab::explain(history, at);
 
@@ -32,7 +48,7 @@ pub fn draw(history: &History<ServiceWorld<HotShard>>, at: Micros, canvas: Canva
     let mut scene = Scene::new(canvas, sentences.join(" "));
 
     match &moments[..] {
-        [moment] => rows::draw(&mut scene, moment, explanation.callout.as_deref(), canvas),
+        [moment] => rows::draw(&mut scene, moment, explanation.callout.as_deref(), canvas, pinned),
         moments => comparison::draw(&mut scene, moments, canvas),
     }
     scene
@@ -73,7 +89,6 @@ fn moments(
     at: Micros,
 ) -> impl Iterator<Item = Moment<'_>> {
     let world = history.last();
-    let at = at.min(history.end());
     let runs = world.params.strategies().into_iter().zip(world.recordings().iter());
     runs.map(move |(strategy, recording)| Moment::read(&world.params, strategy, recording, at))
 }

@@ -10,8 +10,10 @@ use hb_service_lab::scene::Stream;
 
 use super::{HOT, OTHER, database, target, wording};
 use crate::hot_shard::explanation;
-use crate::hot_shard::moment::{Shard, Moment, busiest};
+use crate::hot_shard::moment::{Moment, Shard, busiest};
 
+/// The number of rows that a phone has room for.
+pub(super) const NARROW_ROWS: usize = 4;
 /// A bar ends at this multiple of the capacity, however high the load is.
 const MAX_LOAD: f64 = 1.5;
 /// Loads up to this multiple of the lightest count as similar, and share one band.
@@ -29,10 +31,20 @@ enum RowKind {
 }
 
 /// Adds the users, the cache if there is one, and the shards.
-pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, callout: Option<&str>, canvas: Canvas) {
+pub(super) fn draw(
+    scene: &mut Scene,
+    moment: &Moment<'_>,
+    callout: Option<&str>,
+    canvas: Canvas,
+    pinned: Option<usize>,
+) {
     // Even on a phone, a few subkeys need a row each.
-    let max_rows = if canvas == Canvas::Narrow && moment.params.salt == 1 { 4 } else { 5 };
-    let [shown, rest] = moment.partition(max_rows);
+    let max_rows = if canvas == Canvas::Narrow && moment.params.salt == 1 {
+        NARROW_ROWS
+    } else {
+        NARROW_ROWS + 1
+    };
+    let [shown, rest] = moment.partition(max_rows, pinned);
     let layout = Layout::new(canvas, shown.len() + usize::from(!rest.is_empty()));
     let mut painter = Painter { scene, moment, layout };
 

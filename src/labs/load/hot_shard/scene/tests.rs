@@ -8,7 +8,8 @@ use crate::hot_shard::LAB;
 hb_test_support::lab_helpers!(ServiceWorld<HotShard>);
 
 fn last_scene(link: &str) -> Scene {
-    draw(&simulate(link), Micros::END, Canvas::Wide)
+    let history = simulate(link);
+    draw(&history, history.end(), Canvas::Wide)
 }
 
 #[test]
@@ -70,11 +71,11 @@ fn a_crashed_subkey_fails_every_read_from_then_on() {
         ("hot=60pct;do=220001us:crash:n2", 20.0..35.0),
     ] {
         let history = simulate(&format!("scenario=readers;{changes}"));
-        let scene = draw(&history, Micros::END, Canvas::Wide);
+        let scene = draw(&history, history.end(), Canvas::Wide);
         assert_eq!(scene.text_of("shard/2/excess").unwrap(), "failed");
         assert_eq!(scene.text_of("shard/2/hot"), None);
 
-        let share = stats(&history, Micros::END).pop().unwrap().value;
+        let share = stats(&history, history.end()).pop().unwrap().value;
         assert!(failing.contains(&share.trim_end_matches('%').parse::<f64>().unwrap()), "{share}");
         assert!(scene.description().starts_with(&format!("Since Shard B crashed, {share}")));
         assert!(scene.description().contains("needs all 16 subkeys"));
@@ -83,13 +84,15 @@ fn a_crashed_subkey_fails_every_read_from_then_on() {
 
 #[test]
 fn a_late_change_leaves_too_little_time_to_measure() {
-    let scene = draw(&simulate("rate=2000;do=490ms:slow:n1"), Micros::END, Canvas::Wide);
+    let history = simulate("rate=2000;do=490ms:slow:n1");
+    let scene = draw(&history, history.end(), Canvas::Wide);
     assert!(scene.description().starts_with("It’s too soon to measure the load since Shard A"));
 }
 
 #[test]
 fn a_groups_load_is_marked_as_its_maximum() {
-    let scene = draw(&simulate("rate=2000"), Micros::END, Canvas::Wide);
+    let history = simulate("rate=2000");
+    let scene = draw(&history, history.end(), Canvas::Wide);
     assert!(scene.text_of("rest/load").unwrap().starts_with('≤'));
 }
 

@@ -5,7 +5,7 @@ use hb_sim::prose::machine_letter;
 
 use crate::hot_shard::HotShard;
 use crate::hot_shard::explanation::percent;
-use crate::hot_shard::moment::{Shard, Moment};
+use crate::hot_shard::moment::{Moment, Shard};
 
 /// Says how many requests the users send, and of what kind.
 pub(super) fn traffic(params: &HotShard) -> String {

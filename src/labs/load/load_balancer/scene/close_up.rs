@@ -4,8 +4,8 @@ use hb_diagram::scene::{
     Actor, Align, Canvas, Icon, Label, Link, Mark, Message, Point, Rect, Route, Scene, Target,
     Tone, wrap_text,
 };
-use hb_service_sim::Scope;
 use hb_service_lab::scene::{Attempt, Stage};
+use hb_service_sim::Scope;
 use hb_sim::cast;
 
 use super::{INLET_SHARE, wire, wording};

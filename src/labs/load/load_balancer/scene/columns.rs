@@ -14,7 +14,7 @@ use crate::load_balancer::explanation::name;
 use crate::load_balancer::moment::{MAX_SHOWN, Pool, Server};
 
 /// Adds a column for each pool.
-pub(super) fn draw(scene: &mut Scene, canvas: Canvas, pools: &[Pool<'_>]) {
+pub(super) fn draw(scene: &mut Scene, canvas: Canvas, pools: &[Pool<'_>], pinned: Option<usize>) {
     if pools.len() > 1 {
         let top = canvas.bounds().top_center().offset(0.0, 8.0);
         let divider = [top, top.offset(0.0, canvas.pick(236.0, 356.0))];
@@ -27,8 +27,13 @@ pub(super) fn draw(scene: &mut Scene, canvas: Canvas, pools: &[Pool<'_>]) {
         painter.heading(pools);
         painter.balancer();
 
-        let servers = place_servers(&painter.layout, pool);
+        let servers = place_servers(&painter.layout, pool, pinned);
         painter.servers(&servers);
+        if let Some((_, station)) =
+            servers.iter().find(|(server, _)| pinned == Some(server.index()))
+        {
+            painter.pin(station);
+        }
         painter.troubles(&servers);
         painter.names(&servers);
         if pool.is_crowded() {
@@ -37,11 +42,15 @@ pub(super) fn draw(scene: &mut Scene, canvas: Canvas, pools: &[Pool<'_>]) {
     }
 }
 
-/// Returns the servers to draw, with their places. A large pool shows those with trouble, and then
-/// its last ones.
-fn place_servers<'a>(layout: &Layout, pool: &'a Pool<'_>) -> Vec<(&'a Server, Station)> {
+/// Returns the servers to draw, with their places. A large pool shows the pinned one, those with
+/// trouble, and then its last ones.
+fn place_servers<'a>(
+    layout: &Layout,
+    pool: &'a Pool<'_>,
+    pinned: Option<usize>,
+) -> Vec<(&'a Server, Station)> {
     let mut shown = Vec::from_iter(pool.servers.iter().rev());
-    shown.sort_by_key(|server| server.trouble.is_none());
+    shown.sort_by_key(|server| (pinned != Some(server.index()), server.trouble.is_none()));
     shown.truncate(MAX_SHOWN);
     shown.sort_by_key(|server| server.index());
 
@@ -249,6 +258,13 @@ impl Painter<'_> {
                 self.scene.add_first_that_fits(format!("{}/received", station.key), [label]);
             }
         }
+    }
+
+    /// Circles the pinned server, because a large pool has no room for names.
+    fn pin(&mut self, station: &Station) {
+        let icon = station.server;
+        let ring = Mark::arcs(icon.center(), 0.75 * icon.width(), [[0.0, 1.0]], Tone::Ink);
+        self.scene.add(self.key("pin"), ring);
     }
 
     /// Counts the servers of a large pool.

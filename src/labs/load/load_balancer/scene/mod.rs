@@ -13,7 +13,8 @@ use hb_sim::{History, Micros};
 
 use super::LoadBalancer;
 use super::explanation::name;
-use super::moment::{Pool, Server, Trouble};
+use super::moment::{MAX_SHOWN, Pool, Server, Trouble};
+use super::params;
 
 /// One line that forks into three arrows.
 const BALANCER: Icon = Icon::Pictogram(
@@ -25,13 +26,28 @@ const INLET_SHARE: f64 = 0.5;
 
 /// Draws the pools at `at`.
 pub fn draw(history: &History<ServiceWorld<LoadBalancer>>, at: Micros, canvas: Canvas) -> Scene {
+    draw_pinned(history, at, canvas, None)
+}
+
+/// Returns whether there are too many servers to draw each one in full.
+pub(super) fn hides_servers(lab: &LoadBalancer) -> bool {
+    lab.config.get(params::SERVERS) > MAX_SHOWN
+}
+
+/// Like [`draw`], and always includes the server whose index is `pinned`.
+pub(super) fn draw_pinned(
+    history: &History<ServiceWorld<LoadBalancer>>,
+    at: Micros,
+    canvas: Canvas,
+    pinned: Option<usize>,
+) -> Scene {
     let pools = Pool::read_all(history, at);
     let explanation = hb_service_lab::explain(history, at);
     let mut scene = Scene::new(canvas, wording::description(&explanation, &pools));
 
     match pools.as_slice() {
         [pool] if close_up::has_room_for(pool) => close_up::draw(&mut scene, canvas, pool),
-        pools => columns::draw(&mut scene, canvas, pools),
+        pools => columns::draw(&mut scene, canvas, pools, pinned),
     }
 
     if let Some(text) = explanation.callout {

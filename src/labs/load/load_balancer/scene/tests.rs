@@ -8,7 +8,8 @@ use crate::load_balancer::LAB;
 hb_test_support::lab_helpers!(ServiceWorld<LoadBalancer>);
 
 fn scene_of(link: &str) -> Scene {
-    draw(&simulate(link), parse_run(link).cursor, Canvas::Wide)
+    let history = simulate(link);
+    draw(&history, parse_run(link).cursor.min(history.end()), Canvas::Wide)
 }
 
 #[test]

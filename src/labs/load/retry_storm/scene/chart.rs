@@ -5,8 +5,8 @@ use hb_service_sim::{Scope, Stats};
 use hb_sim::Micros;
 
 use super::{NEW, RETRY};
-use crate::retry_storm::params::{self, FailureMode};
 use crate::retry_storm::moment::Moment;
+use crate::retry_storm::params::{self, FailureMode};
 
 /// The least height of the chart, as a multiple of the capacity. It has room for the default storm,
 /// so that the scale doesn't hint at whether one is coming.

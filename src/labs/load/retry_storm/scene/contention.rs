@@ -7,8 +7,8 @@ use hb_sim::cast;
 
 use super::layout::Layout;
 use super::{RETRY, service};
-use crate::retry_storm::params;
 use crate::retry_storm::moment::Moment;
+use crate::retry_storm::params;
 
 /// Adds the clients, the service that they call, and the row.
 pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, layout: &Layout) {

@@ -5,8 +5,8 @@ use hb_diagram::scene::{Canvas, Point, Rect, Route};
 use hb_service_lab::scene::Station;
 use hb_sim::Micros;
 
-use crate::retry_storm::params;
 use crate::retry_storm::moment::Moment;
+use crate::retry_storm::params;
 
 /// The places of the parts.
 pub(super) struct Layout {

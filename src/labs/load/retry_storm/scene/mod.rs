@@ -11,16 +11,16 @@ use hb_diagram::scene::{
     Actor, Align, Callout, Canvas, Icon, Label, Link, Mark, Pill, Point, Rect, Route, Scene, Stat,
     Target, Tone,
 };
-use hb_service_sim::FaultKind;
 use hb_service_lab::format;
 use hb_service_lab::scene::{Instance, Stream, crowd};
+use hb_service_sim::FaultKind;
 use hb_sim::prose::machine_letter;
 use hb_sim::{History, Micros, capitalize, cast};
 
 use self::layout::Layout;
+use super::moment::Moment;
 use super::params;
 use super::setup::INVENTORY;
-use super::moment::Moment;
 use super::world::World;
 
 /// The color of a first attempt.
@@ -36,7 +36,7 @@ const MAX_LINES: u64 = 27;
 
 /// Draws the system at `at`.
 pub fn draw(history: &History<World>, at: Micros, canvas: Canvas) -> Scene {
-    let Some(moment) = Moment::read(history.last(), at.min(history.end())) else {
+    let Some(moment) = Moment::read(history.last(), at) else {
         return Scene::new(canvas, "These settings can’t be simulated.");
     };
     let layout = Layout::new(canvas, &moment);
@@ -73,7 +73,7 @@ pub fn draw(history: &History<World>, at: Micros, canvas: Canvas) -> Scene {
 
 /// Returns the load on the service, its capacity, and the requests that have failed.
 pub fn stats(history: &History<World>, at: Micros) -> Vec<Stat> {
-    let Some(moment) = Moment::read(history.last(), at.min(history.end())) else { return Vec::new() };
+    let Some(moment) = Moment::read(history.last(), at) else { return Vec::new() };
     let failed = moment.totals.failed();
     let load_tone = if moment.is_overloaded() { Tone::Red } else { Tone::Ink };
 

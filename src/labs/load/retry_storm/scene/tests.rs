@@ -8,7 +8,8 @@ use crate::retry_storm::LAB;
 hb_test_support::lab_helpers!(World);
 
 fn last_scene(link: &str) -> Scene {
-    draw(&simulate(link), Micros::END, Canvas::Wide)
+    let history = simulate(link);
+    draw(&history, history.end(), Canvas::Wide)
 }
 
 #[test]
@@ -98,8 +99,8 @@ fn a_crash_does_not_hide_a_storm() {
 #[test]
 fn the_arrow_to_the_queue_leaves_out_unsent_attempts() {
     let history = simulate("rate=300;capacity=50;throttle=on;attempts=1;queue-limit=50;length=5s");
-    let label = draw(&history, Micros::END, Canvas::Wide).text_of("new/rate").unwrap();
-    assert_eq!(label.replace(" new requests", ""), stats(&history, Micros::END)[0].value);
+    let label = draw(&history, history.end(), Canvas::Wide).text_of("new/rate").unwrap();
+    assert_eq!(label.replace(" new requests", ""), stats(&history, history.end())[0].value);
 }
 
 #[test]

@@ -4,8 +4,8 @@ use hb_service_lab::format;
 use hb_sim::{Explanation, Micros};
 
 use crate::retry_storm::explanation::figure;
-use crate::retry_storm::params;
 use crate::retry_storm::moment::Moment;
+use crate::retry_storm::params;
 
 /// Formats a count of attempts and what they are: `700 new/s`, or `700 new` in a burst.
 pub(super) fn flow(moment: &Moment<'_>, count: u64, noun: &str) -> String {
