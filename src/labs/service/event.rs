@@ -78,8 +78,8 @@ pub(super) fn from_faults(faults: &[Fault]) -> Vec<(Micros, Event)> {
     events
 }
 
-/// Returns the intervals, then each design's state changes and halt.
-pub(super) fn from_recordings(recordings: &[Recording]) -> Vec<(Micros, Event)> {
+/// Returns the end of each reporting interval.
+pub(super) fn intervals(recordings: &[Recording]) -> Vec<(Micros, Event)> {
     let longest = recordings
         .iter()
         .map(|recording| &recording.report.intervals)
@@ -90,7 +90,12 @@ pub(super) fn from_recordings(recordings: &[Recording]) -> Vec<(Micros, Event)> 
         let totals = recordings.iter().map(|recording| totals(recording, index));
         events.push((interval.end, Event::Interval(totals.collect())));
     }
+    events
+}
 
+/// Returns each design's state changes and halt.
+pub(super) fn changes(recordings: &[Recording]) -> Vec<(Micros, Event)> {
+    let mut events = Vec::new();
     for recording in recordings {
         events.extend(state_changes(recording));
         if let Some(halt) = &recording.report.halt {

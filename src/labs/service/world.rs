@@ -38,6 +38,8 @@ struct PendingTimeline {
     recorders: Vec<Recorder>,
     /// The events of the scheduled faults.
     scheduled: Vec<(Micros, Event)>,
+    /// The times of the reader's faults.
+    action_times: Vec<Micros>,
 }
 
 impl PendingTimeline {
@@ -54,7 +56,8 @@ impl PendingTimeline {
             setup.faults.extend(in_time.cloned());
             Recorder::new(setup, seed)
         };
-        Self { recorders: setups.into_iter().map(recorder).collect(), scheduled }
+        let action_times = injected.iter().map(|fault| fault.at).collect();
+        Self { recorders: setups.into_iter().map(recorder).collect(), scheduled, action_times }
     }
 
     /// Simulates the rest of each setup, and builds the event log.
@@ -62,22 +65,42 @@ impl PendingTimeline {
         let recordings: Arc<[Recording]> =
             self.recorders.into_iter().map(Recorder::finish).collect();
 
-        // Intervals go first, so that they keep their exact times in the queue.
-        let mut events = event::from_recordings(&recordings);
-        let end = events.iter().map(|(at, _)| *at).max().unwrap_or_default();
+        // Intervals go first, so that they keep their exact times in the queue. Faults go next,
+        // because one can cause a change in the same microsecond.
+        let mut events = event::intervals(&recordings);
+        let changes = event::changes(&recordings);
+        let end = events.iter().chain(&changes).map(|(at, _)| *at).max().unwrap_or_default();
         events.extend(self.scheduled.into_iter().filter(|(at, _)| *at < end));
+
+        let mut actions = self.action_times;
+        actions.retain(|at| *at < end && changes.iter().any(|(changed, _)| changed == at));
+        let first_change = events.len();
+        events.extend(changes);
         events.extend(
             milestones(&recordings).into_iter().map(|(at, sentence)| (at, Event::Change(sentence))),
         );
 
-        let mut queue = Queue::new();
-        for (index, (at, _)) in events.iter().enumerate() {
-            queue.schedule(*at, index);
-        }
-
+        let queue = schedule(&events, first_change, &actions);
         let events = events.into_iter().map(|(_, event)| event).collect();
         Timeline { recordings, events, queue }
     }
+}
+
+/// Queues the events' indexes. An action waits for a free microsecond, so the events from
+/// `first_change` on leave one for each of `actions`.
+fn schedule(events: &[(Micros, Event)], first_change: usize, actions: &[Micros]) -> Queue<usize> {
+    let mut taken = Queue::new();
+    let mut queue = Queue::new();
+
+    for (index, (at, _)) in events.iter().enumerate() {
+        if index == first_change {
+            for action in actions {
+                taken.schedule(*action, ());
+            }
+        }
+        queue.schedule(taken.schedule(*at, ()), index);
+    }
+    queue
 }
 
 impl<L> ServiceWorld<L> {

@@ -2,7 +2,7 @@
 
 use hb_service_sim::policy::breaker::Breaker;
 use hb_service_sim::{BreakerConfig, BreakerState};
-use hb_sim::Micros;
+use hb_sim::{Micros, World};
 
 use super::Metric;
 use super::world::{PRODUCT, Store, TIERS, WEB, latest};
@@ -102,4 +102,17 @@ fn the_readers_actions_decide_whether_delivery_has_recovered() {
     let run = "fault=down;breaker=on;open-for=10s;length=6s";
     assert_eq!(violations(&format!("{run};do=2s:restart:n3")), ["dates-return"]);
     assert_eq!(metric(&format!("{run};outage=1s;do=2100ms:crash:n3"), Metric::Needless), 10);
+}
+
+#[test]
+fn a_crash_is_logged_before_the_opening_that_it_causes() {
+    // A crash resets the calls in flight, which opens the breaker in the same microsecond.
+    for crash in ["do=1500ms:crash:n3", "do=1555ms:crash:n3", "fault=down;threshold=10%"] {
+        let history = simulate(&format!("breaker=on;length=3s;{crash}"));
+        let log = history.events_until(history.end());
+        let position = |words: &str| {
+            log.clone().position(|event| history.last().describe(event).contains(words)).unwrap()
+        };
+        assert!(position("Delivery crashes") < position("opens its circuit breaker"), "{crash}");
+    }
 }
