@@ -22,7 +22,7 @@ pub(super) fn node_of(general: General) -> u16 {
 }
 
 /// Returns the general with a node number.
-fn general_of(node: u16) -> General {
+pub(super) fn general_of(node: u16) -> General {
     cast(node.saturating_sub(1))
 }
 
