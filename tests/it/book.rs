@@ -192,7 +192,7 @@ fn review_cards_are_complete_and_link_to_sections() {
     let names: std::collections::BTreeSet<_> = cards.iter().map(|card| &card.name).collect();
     assert_eq!(names.len(), cards.len(), "duplicate card names");
     // `plan.rs` checks those of the worked designs.
-    cards.retain(|card| card.walkthrough.is_none());
+    cards.retain(|card| card.worked_design.is_none());
     let quizzes = book.chapters.iter().flat_map(|chapter| &chapter.segments);
     let quizzes = quizzes.filter(|segment| matches!(segment, Segment::Quiz(_)));
     let expected = book.glossary.len() + quizzes.count() + book.bank.questions.len() + runs.len();

@@ -1,10 +1,11 @@
-//! Tests how challenges and walkthroughs become pages, and that the book's designs fit in links and saved progress.
+//! Tests how challenges and worked designs become pages, and that the book's designs fit in links
+//! and saved progress.
 
 use hb_book::Files;
 use hb_design::{Challenge, SEEDS, Topic, comparison::Simulations, link};
 use hb_diagram::{Detail, Format, Layout};
-use hb_service_sim::Experiment;
 use hb_service_lab::{ServiceLab, ServiceWorld};
+use hb_service_sim::Experiment;
 use hb_sim::Run;
 
 const TICKET_SALE: &str = include_str!("../../content/challenges/ticket-sale.toml");
@@ -64,7 +65,7 @@ fn build_rejects_a_simulation_that_the_text_does_not_show() {
 
 #[test]
 #[ignore = "slow: make ci"]
-fn walkthrough_simulations_hold_on_their_own_seed_and_another() {
+fn worked_design_simulations_hold_on_their_own_seed_and_another() {
     let files = content_with(&[]);
     let files: Vec<_> =
         files.0.iter().filter(|(path, _)| path.starts_with("simulations/")).collect();

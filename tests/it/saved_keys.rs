@@ -22,7 +22,7 @@ fn keys_that_were_once_positions_keep_their_questions() {
     let CardFace::Question { prompt, .. } = &card.face else { panic!("{card:?}") };
     assert_mentions(prompt, "a photo");
 
-    let chat = BOOK.walkthroughs.iter().find(|design| design.page.card.slug == "chat").unwrap();
+    let chat = BOOK.worked_designs.iter().find(|design| design.page.card.slug == "chat").unwrap();
     let script = &chat.interview;
     let point = script.levels.iter().flatten().find(|point| point.mark() == "level-1-2");
     assert_mentions(&point.unwrap().text, "several devices");

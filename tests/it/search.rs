@@ -453,15 +453,18 @@ fn indexed_text_has_no_html() {
 }
 
 #[test]
-fn finds_each_walkthrough_by_the_names_people_use() {
+fn finds_each_worked_design_by_the_names_people_use() {
     let mut misses = Vec::new();
-    for walkthrough in book().walkthroughs {
-        let names =
-            walkthrough.products.iter().chain(&walkthrough.aliases).chain([&walkthrough.name]);
+    for worked_design in book().worked_designs {
+        let names = worked_design
+            .products
+            .iter()
+            .chain(&worked_design.aliases)
+            .chain([&worked_design.name]);
         for query in names.flat_map(|name| [name.clone(), format!("design {name}")]) {
             let results = find(&query);
             let hits = results.hits_of(Kind::Section);
-            if !hits.iter().take(3).any(|hit| hit.url.starts_with(&walkthrough.url())) {
+            if !hits.iter().take(3).any(|hit| hit.url.starts_with(&worked_design.url())) {
                 misses.push(query);
             }
         }
@@ -493,9 +496,9 @@ fn search_data_fits_size_budget() {
         json.len()
     );
 
-    // A walkthrough has less than a quarter of the text of a chapter with its questions.
+    // A worked design has less than a quarter of the text of a chapter with its questions.
     let book = book();
-    let chapters = book.chapters.len() + book.walkthroughs.len() / 4;
+    let chapters = book.chapters.len() + book.worked_designs.len() / 4;
     let activities = index().count(Kind::Exercise) + index().count(Kind::Challenge);
     let limit = MAX_GZIP_BYTES_PER_CHAPTER * chapters + MAX_GZIP_BYTES_PER_ACTIVITY * activities;
     assert!(compressed > 0 && compressed < limit, "{compressed} of {limit} bytes");

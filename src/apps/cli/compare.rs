@@ -1,4 +1,4 @@
-//! `lab compare`: runs the figures of a walkthrough.
+//! `lab compare`: runs the figures of a worked design.
 
 use hb_design::SEEDS;
 use hb_design::comparison::{Comparison, Simulations};
@@ -7,9 +7,9 @@ use crate::input::read_text;
 use crate::output::{CliError, CommandOutput};
 use crate::table::{aligned, indented};
 
-/// Run a walkthrough's figures, and check what they claim
+/// Run a worked design's figures, and check what they claim
 ///
-/// docs/walkthroughs.md describes the format, and content/simulations/ has examples.
+/// docs/worked-designs.md describes the format, and content/simulations/ has examples.
 #[derive(Debug, clap::Args)]
 #[command(verbatim_doc_comment)]
 pub struct Args {

@@ -23,7 +23,7 @@ pub fn all(book: &Book, lessons: &[Script]) -> Vec<Activity> {
         let assignment = Assignment::new(AssignmentKind::Lesson, slug);
         activity(assignment, &lesson.title, lesson_url(slug), hb_sim::cast(lesson.minutes()))
     });
-    let designs = book.walkthroughs.iter().map(|design| {
+    let designs = book.worked_designs.iter().map(|design| {
         let assignment = Assignment::new(AssignmentKind::Design, &design.page.card.slug);
         activity(assignment, &design.name, design.url(), design.minutes)
     });

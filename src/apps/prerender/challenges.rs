@@ -1,7 +1,7 @@
 //! Validates `content/challenges/`, and renders the challenges, the sandbox, and their index.
 
 use hb_book::search::{Document, Kind};
-use hb_book::{Book, Files, METHOD_CHAPTER, Markup, Page, Problem, Walkthrough};
+use hb_book::{Book, Files, METHOD_CHAPTER, Markup, Page, Problem, WorkedDesign};
 use hb_components::site::design_url::{SANDBOX, design_url};
 use hb_design::{Challenge, link};
 use hb_design_editor::mount::{self, Start};
@@ -11,7 +11,7 @@ use hb_pages::{design, group, text};
 use maud::{PreEscaped, html};
 
 use crate::labs::page;
-use crate::walkthroughs;
+use crate::worked_designs;
 
 const DESCRIPTION: &str =
     "Read a complete interview answer, watch it run, and then build it yourself.";
@@ -68,7 +68,7 @@ pub fn add_pages(book: &mut Book, challenges: &[Challenge], files: &Files) -> Re
     add_sandbox(book, files)?;
 
     let slug = design::URL.trim_end_matches('/');
-    let html = index(&book.walkthroughs, challenges);
+    let html = index(&book.worked_designs, challenges);
     book.pages.insert(0, page(slug, design::TITLE, DESCRIPTION, html));
     Ok(())
 }
@@ -114,9 +114,9 @@ fn editor_page(id: &str, title: &str, description: &str, start: &Start) -> Resul
 }
 
 /// Renders a card for each problem. `hb_pages::read_marks` fills in the reader's progress.
-fn index(walkthroughs: &[Walkthrough], challenges: &[Challenge]) -> String {
+fn index(worked_designs: &[WorkedDesign], challenges: &[Challenge]) -> String {
     let is_worked = |challenge: &Challenge| {
-        walkthroughs.iter().any(|walkthrough| walkthrough.challenge.as_ref() == Some(&challenge.id))
+        worked_designs.iter().any(|design| design.challenge.as_ref() == Some(&challenge.id))
     };
 
     let html = html! {
@@ -128,8 +128,8 @@ fn index(walkthroughs: &[Walkthrough], challenges: &[Challenge]) -> String {
             a href=(design_url(SANDBOX)) { "design sandbox" } "."
         }
         ul.design-index {
-            @for walkthrough in walkthroughs {
-                (walkthrough_card(walkthrough, challenges))
+            @for worked_design in worked_designs {
+                (worked_design_card(worked_design, challenges))
             }
             @for challenge in challenges.iter().filter(|challenge| !is_worked(challenge)) {
                 li {
@@ -152,28 +152,28 @@ fn index(walkthroughs: &[Walkthrough], challenges: &[Challenge]) -> String {
 }
 
 /// Renders the card of a worked design, with a link to its challenge or else to the sandbox.
-fn walkthrough_card(walkthrough: &Walkthrough, challenges: &[Challenge]) -> maud::Markup {
-    let card = &walkthrough.page.card;
-    let difficulty = walkthrough.difficulty.label();
+fn worked_design_card(worked_design: &WorkedDesign, challenges: &[Challenge]) -> maud::Markup {
+    let card = &worked_design.page.card;
+    let difficulty = worked_design.difficulty.label();
     let challenge =
-        challenges.iter().find(|challenge| walkthrough.challenge.as_ref() == Some(&challenge.id));
+        challenges.iter().find(|challenge| worked_design.challenge.as_ref() == Some(&challenge.id));
 
     html! {
         li id={ "card-" (card.slug) } {
-            h2 { (walkthrough.name) }
+            h2 { (worked_design.name) }
             p.design-facts {
                 span data-difficulty=(difficulty) { (difficulty) }
-                (walkthrough.products.join(", "))
+                (worked_design.products.join(", "))
             }
-            div.design-thumbnail translate="no" { (PreEscaped(&walkthrough.thumbnail)) }
+            div.design-thumbnail translate="no" { (PreEscaped(&worked_design.thumbnail)) }
             p { (card.description) }
             p.design-links {
-                a href=(walkthrough.url()) aria-label={ "Worked design: " (card.title) } {
+                a href=(worked_design.url()) aria-label={ "Worked design: " (card.title) } {
                     "Worked design"
                 }
                 @if let Some(challenge) = challenge {
                     (challenge_link(challenge))
-                } @else if let Some(url) = walkthroughs::build_url(walkthrough) {
+                } @else if let Some(url) = worked_designs::build_url(worked_design) {
                     a href=(url) { (SANDBOX_TITLE) }
                 }
             }

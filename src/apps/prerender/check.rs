@@ -2,11 +2,11 @@
 
 #![expect(clippy::print_stdout, reason = "the table is this command's output")]
 
-use hb_book::{Book, Chapter, Markup, Segment, Walkthrough};
+use hb_book::{Book, Chapter, Markup, Segment, WorkedDesign};
 
 use crate::labs::RenderCache;
 
-/// Builds the book without writing it, and prints tables of its chapters and walkthroughs.
+/// Builds the book without writing it, and prints tables of its chapters and worked designs.
 ///
 /// # Errors
 /// Returns every problem in the content, one per line.
@@ -15,8 +15,8 @@ pub fn check() -> Result<(), String> {
     RenderCache::default().render_labs(&mut book)?;
 
     print_stats(&book);
-    println!("\n{:32}{:>7}{:>9}", "walkthrough", "words", "sources");
-    for Walkthrough { page, words, .. } in &book.walkthroughs {
+    println!("\n{:32}{:>7}{:>9}", "worked design", "words", "sources");
+    for WorkedDesign { page, words, .. } in &book.worked_designs {
         println!("{:32}{words:>7}{:>9}", page.card.slug, page.sources.len());
     }
     Ok(())

@@ -1,7 +1,7 @@
 //! Collects what the study plan and the mock interviews need.
 
 use hb_book::{
-    Book, Chapter, DesignProblem, Difficulty, LessonCard, MockInterview, Topic, Walkthrough,
+    Book, Chapter, DesignProblem, Difficulty, LessonCard, MockInterview, Topic, WorkedDesign,
 };
 use hb_pages::practice::level::LEVELS;
 use hb_sim::lesson::Script;
@@ -11,38 +11,38 @@ use crate::activities;
 /// Fills in the book's curriculum, its mock interviews, and what a study group can assign.
 /// `lessons` are those of every lab.
 pub fn add(book: &mut Book, lessons: &[Script]) {
-    book.interviews = book.walkthroughs.iter().map(interview).collect();
-    book.curriculum.problems = book.walkthroughs.iter().map(problem).collect();
+    book.interviews = book.worked_designs.iter().map(interview).collect();
+    book.curriculum.problems = book.worked_designs.iter().map(problem).collect();
     book.curriculum.topics = book.chapters.iter().map(|chapter| topic(chapter, lessons)).collect();
     book.courses.activities = activities::all(book, lessons);
 }
 
-fn problem(walkthrough: &Walkthrough) -> DesignProblem {
+fn problem(worked_design: &WorkedDesign) -> DesignProblem {
     DesignProblem {
-        slug: walkthrough.page.card.slug.clone(),
-        name: walkthrough.name.clone(),
-        minutes: walkthrough.minutes,
-        is_hard: walkthrough.difficulty == Difficulty::Hard,
-        needs: walkthrough.prerequisites.iter().map(|need| need.slug.clone()).collect(),
-        challenge: walkthrough.challenge.clone(),
+        slug: worked_design.page.card.slug.clone(),
+        name: worked_design.name.clone(),
+        minutes: worked_design.minutes,
+        is_hard: worked_design.difficulty == Difficulty::Hard,
+        needs: worked_design.prerequisites.iter().map(|need| need.slug.clone()).collect(),
+        challenge: worked_design.challenge.clone(),
         data: String::new(),
     }
 }
 
-fn interview(walkthrough: &Walkthrough) -> MockInterview {
-    let reasoning = walkthrough
+fn interview(worked_design: &WorkedDesign) -> MockInterview {
+    let reasoning = worked_design
         .page
         .outline
         .iter()
         .filter(|heading| heading.id.starts_with("step-") || heading.id.starts_with("deep-dive-"))
-        .map(|heading| (heading.clone(), walkthrough.section(&heading.id)));
+        .map(|heading| (heading.clone(), worked_design.section(&heading.id)));
 
     MockInterview {
-        script: walkthrough.interview.clone(),
-        requirements: walkthrough.section("requirements"),
-        estimates: walkthrough.section("estimates"),
-        api: walkthrough.section("api"),
-        design: walkthrough.section("whiteboard"),
+        script: worked_design.interview.clone(),
+        requirements: worked_design.section("requirements"),
+        estimates: worked_design.section("estimates"),
+        api: worked_design.section("api"),
+        design: worked_design.section("whiteboard"),
         reasoning: reasoning.collect(),
     }
 }

@@ -79,9 +79,9 @@ pub fn assign_file_names(book: &mut Book, mode: BuildMode) -> Result<(), String>
         page.card.data = file_name(&format!("exercise-{}", page.card.slug), &|| json(&*page))?;
         book.contents.exercises.push(page.card.clone());
     }
-    for page in book.walkthroughs.iter_mut().map(|walkthrough| &mut walkthrough.page) {
+    for page in book.worked_designs.iter_mut().map(|worked_design| &mut worked_design.page) {
         page.card.data = file_name(&format!("walkthrough-{}", page.card.slug), &|| json(&*page))?;
-        book.contents.walkthroughs.push(page.card.clone());
+        book.contents.worked_designs.push(page.card.clone());
     }
 
     for (problem, interview) in book.curriculum.problems.iter_mut().zip(&book.interviews) {
@@ -167,7 +167,7 @@ pub fn files_for<'a>(book: &'a Book, path: &str) -> Vec<&'a str> {
         ("chapter", slug) => Vec::from_iter(chapter(slug).map(|card| card.data.as_str())),
         ("design", id) if !id.is_empty() => Vec::from_iter(page(&contents.designs, id)),
         ("code", id) if !id.is_empty() => Vec::from_iter(page(&contents.exercises, id)),
-        ("walkthrough", slug) => Vec::from_iter(page(&contents.walkthroughs, slug)),
+        ("walkthrough", slug) => Vec::from_iter(page(&contents.worked_designs, slug)),
         ("lesson", slug) => Vec::from_iter(page(&contents.lessons, slug)),
         ("lab", slug) => Vec::from_iter(page(&contents.labs, slug)),
         (slug, _) => Vec::from_iter(page(&contents.pages, slug)),
@@ -193,7 +193,7 @@ fn page_content(book: &Book, path: &str) -> PageContent {
         Some(("design", id)) => find_page(&book.designs, id),
         Some(("code", id)) => find_page(&book.exercises, id),
         Some(("walkthrough", slug)) => {
-            find_page(book.walkthroughs.iter().map(|walkthrough| &walkthrough.page), slug)
+            find_page(book.worked_designs.iter().map(|design| &design.page), slug)
         }
         Some(("lesson", slug)) => find_page(&book.lessons, slug),
         Some(("lab", lab)) => find_page(&book.labs, lab),

@@ -1,6 +1,6 @@
 //! A chapter's hub: the links after its main text to everything else that the book has on its topic.
 
-use hb_book::{Book, Chapter, METHOD_CHAPTER, Markup, QuestionKind, Walkthrough};
+use hb_book::{Book, Chapter, METHOD_CHAPTER, Markup, QuestionKind, WorkedDesign};
 use hb_components::site::design_url::exercise_url;
 use hb_components::site::run_url::lesson_url;
 use hb_pages::bank;
@@ -79,7 +79,7 @@ fn questions(chapter: &Chapter) -> Vec<Html> {
 
 /// Links to the worked designs that rely most on a chapter.
 fn designs(chapter: &str, book: &Book) -> Vec<Html> {
-    let ranked = book.walkthroughs.iter();
+    let ranked = book.worked_designs.iter();
     let mut ranked: Vec<_> =
         ranked.filter_map(|design| Some((rank(chapter, design)?, design))).collect();
     // The sort is stable, so ties stay in the order in which to study them.
@@ -90,7 +90,7 @@ fn designs(chapter: &str, book: &Book) -> Vec<Html> {
 }
 
 /// Returns a chapter's position among those that a design needs, where 0 is the most important.
-fn rank(chapter: &str, design: &Walkthrough) -> Option<usize> {
+fn rank(chapter: &str, design: &WorkedDesign) -> Option<usize> {
     // Every design follows the method, so none of them lists it.
     if chapter == METHOD_CHAPTER {
         return Some(0);

@@ -16,7 +16,7 @@ use hb_sim::lesson::{Script, Tasks};
 
 use crate::document::escape;
 use crate::parallel::par_try_for_each;
-use crate::{home, lab_index, lessons, tasks, walkthroughs};
+use crate::{home, lab_index, lessons, tasks, worked_designs};
 
 /// Rendered lab HTML, keyed by its inputs so that watch mode never renders the same lab twice.
 #[derive(Debug, Default)]
@@ -29,9 +29,9 @@ impl RenderCache {
     ///
     /// # Errors
     /// Returns an error if a figure requests a visualization that its lab doesn't have, or a
-    /// run contradicts its lesson, task, or walkthrough.
+    /// run contradicts its lesson, task, or worked design.
     pub fn render_labs(&self, book: &mut Book) -> Result<(), String> {
-        self.render_walkthroughs(book)?;
+        self.render_worked_designs(book)?;
         self.render_chapter_figures(book)?;
         self.render_home_figures(book)?;
         self.render_answers(book)?;
@@ -126,21 +126,21 @@ impl RenderCache {
         })
     }
 
-    /// Renders the walkthroughs' figures, and then their pages.
-    fn render_walkthroughs(&self, book: &mut Book) -> Result<(), String> {
-        par_try_for_each(book.walkthroughs.iter_mut(), |walkthrough| {
-            let url = walkthrough.url();
-            let slug = &walkthrough.page.card.slug;
-            // `walkthroughs::validate` ensures that a text without a file shows no simulations.
-            let file = walkthrough.simulations.as_deref().unwrap_or_default();
+    /// Renders the worked designs' figures, and then their pages.
+    fn render_worked_designs(&self, book: &mut Book) -> Result<(), String> {
+        par_try_for_each(book.worked_designs.iter_mut(), |worked_design| {
+            let url = worked_design.url();
+            let slug = &worked_design.page.card.slug;
+            // `worked_designs::validate` ensures that a text without a file shows no simulations.
+            let file = worked_design.simulations.as_deref().unwrap_or_default();
 
-            for segment in &mut walkthrough.segments {
+            for segment in &mut worked_design.segments {
                 match segment {
                     Segment::Live(figure) => self.render_figure(figure, &url)?,
                     Segment::Simulation(figure) => {
                         let key = format!("{url} {} {file}", figure.id);
                         let html = self
-                            .get_or_render(key, || walkthroughs::figure(slug, file, &figure.id));
+                            .get_or_render(key, || worked_designs::figure(slug, file, &figure.id));
                         figure.html = Markup(Some(html?));
                     }
                     _ => {}
@@ -149,8 +149,8 @@ impl RenderCache {
             Ok(())
         })?;
 
-        for walkthrough in &mut book.walkthroughs {
-            walkthrough.page.text = Markup(Some(walkthroughs::text(walkthrough)));
+        for worked_design in &mut book.worked_designs {
+            worked_design.page.text = Markup(Some(worked_designs::text(worked_design)));
         }
         Ok(())
     }

@@ -38,9 +38,9 @@ mod stopwatch;
 mod style;
 mod tasks;
 mod text_only;
-mod walkthroughs;
 mod web_manifest;
 mod whole_book;
+mod worked_designs;
 
 use std::path::{Path, PathBuf};
 
@@ -97,7 +97,7 @@ fn read_content() -> Result<Files, String> {
 }
 
 /// Builds the book, including its design challenges. Nothing is simulated for the lessons or the
-/// walkthroughs yet.
+/// worked designs yet.
 ///
 /// # Errors
 /// Returns every problem in the content.
@@ -107,8 +107,8 @@ pub fn build(files: &Files) -> Result<Book, String> {
     problems.extend(challenge_problems);
     problems.extend(lessons::parse(&book).err().into_iter().flatten());
     problems.extend(tasks::parse(&book).err().into_iter().flatten());
-    for walkthrough in &book.walkthroughs {
-        problems.extend(walkthroughs::validate(walkthrough).err());
+    for worked_design in &book.worked_designs {
+        problems.extend(worked_designs::validate(worked_design).err());
     }
 
     if !problems.is_empty() {

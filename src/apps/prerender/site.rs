@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 
-use hb_book::{Book, Walkthrough, add_link_notes};
+use hb_book::{Book, WorkedDesign, add_link_notes};
 use hb_components::dom::worker_handle::WORKER_META;
 use hb_components::site::lab_loader::{
     LABS_SCRIPT_HASH_META, LABS_SCRIPT_META, LABS_WASM_HASH_META,
@@ -148,9 +148,9 @@ impl<'a> Site<'a> {
 }
 
 impl Pages<'_> {
-    /// Writes the pages that the author is most likely viewing: the chapters and walkthroughs that
-    /// differ from `previous`. Without a previous book, it is the code or the CSS that changed, so
-    /// the workbenches are written.
+    /// Writes the pages that the author is most likely viewing: the chapters and worked designs
+    /// that differ from `previous`. Without a previous book, it is the code or the CSS that
+    /// changed, so the workbenches are written.
     ///
     /// # Errors
     /// Returns an error if a file can't be written.
@@ -198,7 +198,8 @@ impl Pages<'_> {
     }
 
     fn write_whole_book(&self) -> Result<(), String> {
-        let book = Book { walkthroughs: self.book.walkthroughs.clone(), ..with_notes(self.source) };
+        let book =
+            Book { worked_designs: self.book.worked_designs.clone(), ..with_notes(self.source) };
         let html = whole_book::html(&book, self.site.site_url.as_ref());
         self.write_static_page(&whole_book::head(), "/", &html, &whole_book::style(&book))
     }
@@ -316,19 +317,19 @@ fn link_bundles(shell: &mut String, dir: &Path) -> Result<LinkedBundles, String>
     Ok(LinkedBundles { bootstrap: bootstrap::script(&page), labs, npm_libraries })
 }
 
-/// Returns the paths of the chapters and walkthroughs of `book` that differ from `previous`.
+/// Returns the paths of the chapters and worked designs of `book` that differ from `previous`.
 fn changed_paths(book: &Book, previous: &Book) -> Vec<String> {
     let chapters = book
         .chapters
         .iter()
         .filter(|chapter| !previous.chapters.contains(chapter))
         .map(|chapter| chapter_url(&chapter.card.slug));
-    let walkthroughs = book
-        .walkthroughs
+    let worked_designs = book
+        .worked_designs
         .iter()
-        .filter(|walkthrough| !previous.walkthroughs.contains(walkthrough))
-        .map(Walkthrough::url);
-    chapters.chain(walkthroughs).map(|url| format!("/{url}")).collect()
+        .filter(|design| !previous.worked_designs.contains(design))
+        .map(WorkedDesign::url);
+    chapters.chain(worked_designs).map(|url| format!("/{url}")).collect()
 }
 
 /// Returns a copy of the book with its links numbered for print.

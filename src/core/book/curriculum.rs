@@ -1,7 +1,7 @@
 //! The data for study plans and mock interviews.
 //!
 //! Saved progress refers to a script's questions, estimates, and rubric points by ID, never by
-//! position, so authors can reorder them (see `docs/walkthroughs.md`).
+//! position, so authors can reorder them (see `docs/worked-designs.md`).
 
 use serde::{Deserialize, Serialize};
 
@@ -39,11 +39,11 @@ pub struct ExerciseCard {
 /// A worked design's entry in the curriculum.
 #[derive(Serialize, Deserialize, Clone, Debug, PartialEq)]
 pub struct DesignProblem {
-    /// The slug of its walkthrough.
+    /// The slug of its worked design.
     pub slug: String,
     /// Its short name, such as “File sync.”
     pub name: String,
-    /// The walkthrough's reading time.
+    /// The worked design's reading time.
     pub minutes: u16,
     /// Whether it's one of the hardest.
     pub is_hard: bool,
@@ -84,15 +84,15 @@ pub struct LessonCard {
 pub struct MockInterview {
     /// What the interviewer says and looks for.
     pub script: Interview,
-    /// The walkthrough's requirements (block).
+    /// The worked design's requirements (block).
     pub requirements: Markup,
-    /// The walkthrough's estimates (block).
+    /// The worked design's estimates (block).
     pub estimates: Markup,
-    /// The walkthrough's API and data model (block).
+    /// The worked design's API and data model (block).
     pub api: Markup,
-    /// The walkthrough's whiteboard answer, which starts with its diagram (block).
+    /// The worked design's whiteboard answer, which starts with its diagram (block).
     pub design: Markup,
-    /// The walkthrough's design steps and deep dives (block), which explain the rubric's points.
+    /// The worked design's design steps and deep dives (block), which explain the rubric's points.
     pub reasoning: Vec<(Heading, Markup)>,
 }
 
@@ -131,7 +131,7 @@ pub struct RubricPoint {
     pub id: String,
     /// What the candidate does (inline).
     pub text: Markup,
-    /// The section of the walkthrough that explains it.
+    /// The section of the worked design that explains it.
     pub section: Heading,
 }
 

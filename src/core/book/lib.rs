@@ -61,7 +61,7 @@ mod skeleton;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use compile::{
-    Book, Catalog, CatalogError, Difficulty, Files, LabInfo, Problem, Walkthrough, build,
+    Book, Catalog, CatalogError, Difficulty, Files, LabInfo, Problem, WorkedDesign, build,
     section_minutes,
 };
 pub use course::{Activity, Course, Courses, ItemKind, LiveScene, Script, Week, WeekItem};

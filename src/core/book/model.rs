@@ -28,7 +28,7 @@ pub struct Contents {
     /// The coding exercises, each at `code/<slug>/`. Filled in by the prerenderer.
     pub exercises: Vec<PageCard>,
     /// The worked designs, each at `walkthrough/<slug>/`. Filled in by the prerenderer.
-    pub walkthroughs: Vec<PageCard>,
+    pub worked_designs: Vec<PageCard>,
     /// The figures in the home page's tabs, each with its lab's ID as its slug. Filled in by the
     /// prerenderer.
     pub home_figures: Vec<PageCard>,
@@ -259,7 +259,7 @@ pub enum Segment {
     Lab(LabBlock),
     /// An interactive figure: a lab visualization with controls.
     Live(LiveFigure),
-    /// In a walkthrough, designs that run on the same traffic.
+    /// In a worked design, designs that run on the same traffic.
     Simulation(SimulationFigure),
     /// A quiz item.
     Quiz(Quiz),
@@ -351,7 +351,7 @@ pub struct LiveFigure {
     pub html: Markup,
 }
 
-/// A figure from a walkthrough's simulations file.
+/// A figure from a worked design's simulations file.
 #[derive(Serialize, Deserialize, Clone, Debug, PartialEq)]
 pub struct SimulationFigure {
     /// The anchor, which is also its ID in the file.
@@ -530,7 +530,7 @@ pub struct Card {
     pub anchor: String,
     /// The slug of the worked design that it's from, if it isn't from the chapter itself.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub walkthrough: Option<String>,
+    pub worked_design: Option<String>,
     /// The card's content.
     pub face: CardFace,
 }
@@ -538,7 +538,7 @@ pub struct Card {
 impl Card {
     /// Returns the URL of the page that the card is from, relative to the site root.
     pub fn page_url(&self) -> String {
-        match &self.walkthrough {
+        match &self.worked_design {
             Some(slug) => format!("walkthrough/{slug}/"),
             None => format!("chapter/{}/", self.chapter),
         }

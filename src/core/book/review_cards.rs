@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use super::compile::{Book, Walkthrough};
+use super::compile::{Book, WorkedDesign};
 use super::html;
 use super::{
     Assessed, Card, CardFace, Chapter, DrillTemplate, FollowUp, GlossaryEntry, Heading,
@@ -31,23 +31,23 @@ pub fn cards(book: &Book) -> Vec<Card> {
         cards.extend(deck.into_cards());
     }
 
-    cards.extend(book.walkthroughs.iter().flat_map(walkthrough_cards));
+    cards.extend(book.worked_designs.iter().flat_map(worked_design_cards));
     cards
 }
 
 /// Returns a card for each part of a mock interview that the reader can miss.
-fn walkthrough_cards(walkthrough: &Walkthrough) -> Vec<Card> {
-    let script = &walkthrough.interview;
-    let slug = &walkthrough.page.card.slug;
+fn worked_design_cards(worked_design: &WorkedDesign) -> Vec<Card> {
+    let script = &worked_design.interview;
+    let slug = &worked_design.page.card.slug;
     let problem = script.prompt.as_str();
 
     let card = |part: Assessed, anchor: &str, question: &str, answer: String| Card {
         name: part.card_key(slug),
         chapter: METHOD_CHAPTER.to_owned(),
         section: slug.clone(),
-        title: walkthrough.page.card.title.clone(),
+        title: worked_design.page.card.title.clone(),
         anchor: anchor.to_owned(),
-        walkthrough: Some(slug.clone()),
+        worked_design: Some(slug.clone()),
         face: CardFace::Question {
             prompt: Markup(Some(format!("<p><em>{problem}</em></p>\n<p>{question}</p>\n"))),
             short: Markup(Some(answer)),
@@ -168,7 +168,7 @@ impl<'a> ChapterDeck<'a> {
             section: heading.map(|heading| heading.id.clone()).unwrap_or_default(),
             title: heading.map(|heading| heading.text.clone()).unwrap_or_default(),
             anchor: anchor.to_owned(),
-            walkthrough: None,
+            worked_design: None,
             face,
         };
         self.cards.entry(section).or_default().push(card);

@@ -43,7 +43,7 @@ impl Contents {
             chapters: self.chapters.iter().map(ChapterCard::skeleton).collect(),
             designs: self.designs.iter().map(PageCard::skeleton).collect(),
             exercises: self.exercises.iter().map(PageCard::skeleton).collect(),
-            walkthroughs: self.walkthroughs.iter().map(PageCard::skeleton).collect(),
+            worked_designs: self.worked_designs.iter().map(PageCard::skeleton).collect(),
             lessons: self.lessons.iter().map(PageCard::skeleton).collect(),
             labs: self.labs.iter().map(PageCard::skeleton).collect(),
             ..self.clone()

@@ -1,5 +1,5 @@
-//! A walkthrough's simulations: figures that run a few designs on the same traffic.
-//! `docs/walkthroughs.md` describes the format.
+//! A worked design's simulations: figures that run a few designs on the same traffic.
+//! `docs/worked-designs.md` describes the format.
 
 use std::collections::BTreeMap;
 

@@ -1,6 +1,6 @@
 //! Design challenges on the service simulator, without a UI: their format, grading, edits, and
 //! links (see `docs/challenges.md`). It also measures the figures of the worked designs (see
-//! `docs/walkthroughs.md`).
+//! `docs/worked-designs.md`).
 //!
 //! # Example
 //!

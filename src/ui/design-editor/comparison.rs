@@ -1,4 +1,4 @@
-//! A walkthrough's figure: a few designs on the same traffic, with what the build measured.
+//! A worked design's figure: a few designs on the same traffic, with what the build measured.
 
 use hb_components::draw::shape::{Shape, html};
 use hb_components::reactive::shared::Shared;
@@ -6,10 +6,10 @@ use hb_components::site::design_url::sandbox_url;
 use hb_design::comparison::{Compared, Comparison, Damage, Measurement};
 use hb_design::{SEEDS, Status};
 use hb_diagram::{Activity, Detail, Diagram, Fit, Format, Note};
-use hb_service_sim::Experiment;
 use hb_service_lab::activity::{Moment, Peaks};
-use hb_service_views::architecture::{Architecture, legend};
 use hb_service_lab::{Recording, Setup};
+use hb_service_sim::Experiment;
+use hb_service_views::architecture::{Architecture, legend};
 use hb_sim::Micros;
 use leptos::prelude::*;
 

@@ -22,7 +22,7 @@ pub enum Start {
     Challenge(Box<Challenge>),
     /// The sandbox, with this experiment.
     Sandbox(Box<Experiment>),
-    /// A figure in a walkthrough. It shares the editor's chunk, because code that two chunks use
+    /// A figure in a worked design. It shares the editor's chunk, because code that two chunks use
     /// would be downloaded with every lab.
     Comparison(Comparison),
 }

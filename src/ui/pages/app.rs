@@ -7,7 +7,7 @@ use leptos_router::{StaticSegment, path};
 
 use crate::about::AboutPage;
 use crate::chapter::ChapterPage;
-use crate::design::{DesignPage, WalkthroughPage};
+use crate::design::{DesignPage, WorkedDesignPage};
 use crate::glossary::GlossaryPage;
 use crate::home::HomePage;
 use crate::lab::{ExercisePage, LabPage, LessonPage};
@@ -108,7 +108,7 @@ pub fn App(
                         <Route path=path!("/lesson/:id") view=LessonPage />
                         <Route path=path!("/design/:id") view=DesignPage />
                         <Route path=path!("/code/:id") view=ExercisePage />
-                        <Route path=path!("/walkthrough/:id") view=WalkthroughPage />
+                        <Route path=path!("/walkthrough/:id") view=WorkedDesignPage />
                         <Route path=path!("/:id") view=ReferencePage />
                     </FlatRoutes>
                 </HydrationBoundary>

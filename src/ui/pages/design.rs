@@ -28,9 +28,9 @@ pub fn DesignPage() -> impl IntoView {
 
 /// The page at `/walkthrough/<id>/`.
 #[component]
-pub fn WalkthroughPage() -> impl IntoView {
-    routed_page(Library::walkthrough, "Loading the worked design…", |page| {
-        let url = walkthrough_url(&page.card.slug);
+pub fn WorkedDesignPage() -> impl IntoView {
+    routed_page(Library::worked_design, "Loading the worked design…", |page| {
+        let url = worked_design_url(&page.card.slug);
         check_off_at_end(design_key(&page.card.slug));
         let outline = text::outline(&url, &page.outline, &[("sources", "Sources")], None);
         let sources = text::sources(&page.sources, &url);
@@ -65,16 +65,16 @@ pub fn WalkthroughPage() -> impl IntoView {
 
 /// Returns the worked design after this one or, after the last, the mock interviews.
 fn next_design(contents: &Contents, slug: &str) -> NextActivity {
-    let next = contents.walkthroughs.iter().skip_while(|card| card.slug != slug).nth(1);
+    let next = contents.worked_designs.iter().skip_while(|card| card.slug != slug).nth(1);
     match next {
         Some(card) => {
-            NextActivity::new("Next worked design", &card.title, &walkthrough_url(&card.slug))
+            NextActivity::new("Next worked design", &card.title, &worked_design_url(&card.slug))
         }
         None => NextActivity::new("Next", interview::TITLE, interview::URL),
     }
 }
 
-/// Checks a walkthrough off the study plan once the reader scrolls to its last section.
+/// Checks a worked design off the study plan once the reader scrolls to its last section.
 fn check_off_at_end(key: String) {
     let on_scroll = move |_| {
         if study_store::with_untracked(|doc| doc.task_checked_at(&key).is_some()) {
@@ -90,9 +90,9 @@ fn check_off_at_end(key: String) {
     Effect::new(move |_| browser::on_window(leptos::ev::scroll, on_scroll.clone()));
 }
 
-/// Returns a walkthrough's URL, relative to the site root.
+/// Returns a worked design's URL, relative to the site root.
 #[must_use]
-pub fn walkthrough_url(slug: &str) -> String {
+pub fn worked_design_url(slug: &str) -> String {
     format!("walkthrough/{slug}/")
 }
 

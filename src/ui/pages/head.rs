@@ -40,7 +40,7 @@ pub fn all_pages(
         (&contents.lessons, lesson_url),
         (&contents.designs, design_url),
         (&contents.exercises, exercise_url),
-        (&contents.walkthroughs, super::design::walkthrough_url),
+        (&contents.worked_designs, super::design::worked_design_url),
         (&contents.pages, |slug| format!("{slug}/")),
     ];
     for (cards, url) in kinds {

@@ -310,8 +310,8 @@ impl Library {
 
     /// Like [`Library::chapter`], for a worked design.
     #[must_use]
-    pub fn walkthrough(&self, slug: &str) -> Option<LoadState<Page>> {
-        self.page_among(&self.contents.walkthroughs, slug)
+    pub fn worked_design(&self, slug: &str) -> Option<LoadState<Page>> {
+        self.page_among(&self.contents.worked_designs, slug)
     }
 
     /// Like [`Library::chapter`], for a lesson.

@@ -70,7 +70,7 @@ fn a_short_interview_ends_with_a_debrief_and_cards_to_review() {
 
 #[test]
 fn a_far_off_estimate_is_challenged_and_a_drawing_survives_a_reload() {
-    let mut designs = book().walkthroughs.iter();
+    let mut designs = book().worked_designs.iter();
     let design = designs.find(|design| design.page.card.slug == "ticket-sale").unwrap();
     let estimate = &design.interview.estimates[0];
     let unit = estimate.measure.units().first().map(|unit| unit.id);

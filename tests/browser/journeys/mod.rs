@@ -36,5 +36,5 @@ mod search;
 mod self_test;
 mod templates;
 mod trap;
-mod walkthrough;
 mod workbench;
+mod worked_design;

@@ -5,7 +5,8 @@ use hb_sim::Lab;
 
 use crate::support::{lab, site};
 
-/// The pages that are the only one of their kind, one lesson, one design challenge, and one walkthrough.
+/// The pages that are the only one of their kind, one lesson, one design challenge, and one worked
+/// design.
 const SINGLETON_PAGES: [&str; 22] = [
     "/",
     "/glossary/",

@@ -89,8 +89,8 @@ pub fn book() -> &'static Book {
         let cards = |pages: &[Page]| pages.iter().map(|page| page.card.clone()).collect();
         book.contents.designs = cards(&book.designs);
         book.contents.exercises = cards(&book.exercises);
-        book.contents.walkthroughs =
-            book.walkthroughs.iter().map(|walkthrough| walkthrough.page.card.clone()).collect();
+        book.contents.worked_designs =
+            book.worked_designs.iter().map(|design| design.page.card.clone()).collect();
         book.contents.pages = cards(&book.pages);
 
         let lab_index = card(lab_index::SLUG, lab_index::TITLE, lab_index::DESCRIPTION);

@@ -18,4 +18,4 @@ mod rendering;
 mod sources;
 mod support;
 mod syllabus;
-mod walkthroughs;
+mod worked_designs;

@@ -2,11 +2,11 @@
 
 use hb_book::Catalog as _;
 use hb_book::{
-    Chapter, Exercise, LabBlock, LiveFigure, Predict, Question, Quiz, Segment, Walkthrough,
+    Chapter, Exercise, LabBlock, LiveFigure, Predict, Question, Quiz, Segment, WorkedDesign,
 };
 use hb_components::site::run_url::lab_url;
-use hb_labs::catalog::Labs;
 use hb_lab_runtime::render;
+use hb_labs::catalog::Labs;
 use hb_pages::layout::chapter_url;
 use hb_pages::questions::level_label;
 use hb_pages::text;
@@ -46,17 +46,17 @@ pub fn html(page: &SinglePage, chapter: &Chapter, preamble: &str) -> String {
     )
 }
 
-/// Renders a walkthrough whose figures have been rendered, with `preamble` above its title.
-pub fn walkthrough(page: &SinglePage, walkthrough: &Walkthrough, preamble: &str) -> String {
-    let card = &walkthrough.page.card;
+/// Renders a worked design whose figures have been rendered, with `preamble` above its title.
+pub fn worked_design(page: &SinglePage, worked_design: &WorkedDesign, preamble: &str) -> String {
+    let card = &worked_design.page.card;
     let mut renderer = SegmentRenderer {
         number: None,
         slug: &card.slug,
-        url: walkthrough.url(),
+        url: worked_design.url(),
         answers: Vec::new(),
     };
     let text: String =
-        walkthrough.segments.iter().map(|segment| renderer.segment(segment)).collect();
+        worked_design.segments.iter().map(|segment| renderer.segment(segment)).collect();
 
     format!(
         "<article class=\"book-chapter chapter-text\" id=\"{}\">{preamble}\
@@ -81,7 +81,7 @@ fn lab_html(block: &LabBlock) -> String {
 /// Renders segments in order. It numbers the quizzes and predictions, and collects their answers
 /// for the end of the chapter.
 struct SegmentRenderer<'a> {
-    /// The chapter number. A walkthrough has none.
+    /// The chapter number. A worked design has none.
     number: Option<u8>,
     slug: &'a str,
     /// The URL of the interactive page.

@@ -29,9 +29,9 @@ pub fn head() -> PageMeta {
 pub fn html(book: &Book, site_url: Option<&SiteUrl>) -> String {
     let sources = sources(book);
     let chapters = book.chapters.iter().map(|chapter| chapter.card.slug.clone());
-    let walkthroughs = book.walkthroughs.iter().map(|design| design.page.card.slug.clone());
+    let worked_designs = book.worked_designs.iter().map(|design| design.page.card.slug.clone());
     let page = SinglePage {
-        chapters: chapters.chain(walkthroughs).collect(),
+        chapters: chapters.chain(worked_designs).collect(),
         sources: (1..).zip(&sources).map(|(number, source)| (source.key.clone(), number)).collect(),
     };
 
@@ -61,13 +61,13 @@ pub fn style(book: &Book) -> String {
         let card = &chapter.card;
         (&card.slug, format!("{}. {}", card.number, card.title))
     });
-    let walkthroughs = book.walkthroughs.iter().map(|walkthrough| {
-        let card = &walkthrough.page.card;
+    let worked_designs = book.worked_designs.iter().map(|worked_design| {
+        let card = &worked_design.page.card;
         (&card.slug, card.title.clone())
     });
 
     let mut style = String::from("@media print {\n");
-    for (number, (slug, title)) in (1..).zip(chapters.chain(walkthroughs)) {
+    for (number, (slug, title)) in (1..).zip(chapters.chain(worked_designs)) {
         // These characters are special in a CSS string.
         let title = title.replace(['"', '\\'], "");
         style += &format!(
@@ -81,11 +81,11 @@ pub fn style(book: &Book) -> String {
 /// Returns all sources without duplicates, in order of first citation.
 fn sources(book: &Book) -> Vec<Source> {
     let in_chapters = book.chapters.iter().flat_map(|chapter| &chapter.sources);
-    let in_walkthroughs = book.walkthroughs.iter().flat_map(|design| &design.page.sources);
+    let in_worked_designs = book.worked_designs.iter().flat_map(|design| &design.page.sources);
 
     let mut seen = BTreeSet::new();
     let mut sources = Vec::new();
-    for source in in_chapters.chain(in_walkthroughs) {
+    for source in in_chapters.chain(in_worked_designs) {
         let is_new = seen.insert(&source.key);
         if is_new {
             sources.push(source.clone());
@@ -114,12 +114,12 @@ fn parts(page: &SinglePage, book: &Book) -> String {
     html
 }
 
-/// Renders the walkthroughs, with a heading above the first.
+/// Renders the worked designs, with a heading above the first.
 fn worked_designs(page: &SinglePage, book: &Book) -> String {
     let mut html = String::new();
-    for (index, walkthrough) in book.walkthroughs.iter().enumerate() {
+    for (index, worked_design) in book.worked_designs.iter().enumerate() {
         let preamble = if index == 0 { "<p class=\"book-part\">Worked designs</p>" } else { "" };
-        html.push_str(&chapter::walkthrough(page, walkthrough, preamble));
+        html.push_str(&chapter::worked_design(page, worked_design, preamble));
     }
     html
 }
@@ -159,11 +159,14 @@ fn table_of_contents(book: &Book) -> String {
         html.push_str("</ol>");
     }
 
-    let walkthroughs = book.walkthroughs.iter().map(|walkthrough| {
-        let card = &walkthrough.page.card;
+    let worked_designs = book.worked_designs.iter().map(|worked_design| {
+        let card = &worked_design.page.card;
         format!("<li><a href=\"{}\">{}</a></li>", link(&card.slug), escape(&card.title))
     });
-    html.push_str(&format!("<h3>Worked designs</h3><ul>{}</ul>", walkthroughs.collect::<String>()));
+    html.push_str(&format!(
+        "<h3>Worked designs</h3><ul>{}</ul>",
+        worked_designs.collect::<String>()
+    ));
 
     let glossary = link("glossary");
     let sources = link("sources");

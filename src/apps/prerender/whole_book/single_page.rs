@@ -25,7 +25,7 @@ const CONTROLS: &str =
 /// The context needed to rewrite HTML for the single-page book.
 #[derive(Clone, Debug, Default)]
 pub struct SinglePage {
-    /// The slugs of the chapters and walkthroughs on the page.
+    /// The slugs of the chapters and worked designs on the page.
     pub chapters: Vec<String>,
     /// Each source's number in the combined bibliography, by key.
     pub sources: BTreeMap<String, usize>,
@@ -121,7 +121,7 @@ fn source_key(url: &str) -> Option<&str> {
     fragment.strip_prefix("#source-")
 }
 
-/// Splits the URL of a chapter or a walkthrough into its slug and its fragment.
+/// Splits the URL of a chapter or a worked design into its slug and its fragment.
 fn split_url(url: &str) -> Option<(&str, &str)> {
     url.strip_prefix("chapter/").or_else(|| url.strip_prefix("walkthrough/"))?.split_once('/')
 }

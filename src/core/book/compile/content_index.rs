@@ -59,7 +59,7 @@ const RESERVED_SLUGS: [&str; 20] = [
 /// The help for a file that doesn't belong in the content directory.
 const EXPECTED_FILES_HELP: &str = "content/ may contain book.toml, syllabus.toml, aliases.toml, \
     sources.toml, chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, \
-    lessons/*.toml, tasks/*.toml, drills/*.toml, courses/*.toml, walkthroughs/*.md, \
+    lessons/*.toml, tasks/*.toml, drills/*.toml, courses/*.toml, worked-designs/*.md, \
     simulations/*.toml, challenges/*.toml, exercises/*, designs/*, listings/*.py, figures/*.svg, \
     and figures/*.toml";
 
@@ -89,9 +89,9 @@ pub(super) struct ContentIndex<'a> {
     pub(super) drills: BTreeMap<&'a str, &'a SourceFile>,
     /// The study groups' courses, by ID.
     pub(super) courses: BTreeMap<&'a str, &'a SourceFile>,
-    /// The walkthroughs, by slug.
-    pub(super) walkthroughs: BTreeMap<&'a str, &'a SourceFile>,
-    /// The simulations files, by walkthrough. The prerenderer parses these too.
+    /// The worked designs, by slug.
+    pub(super) worked_designs: BTreeMap<&'a str, &'a SourceFile>,
+    /// The simulations files, by worked design. The prerenderer parses these too.
     pub(super) simulations: BTreeMap<&'a str, &'a SourceFile>,
     /// The question banks, by chapter.
     pub(super) question_banks: BTreeMap<&'a str, &'a SourceFile>,
@@ -163,7 +163,7 @@ impl<'a> ContentIndex<'a> {
             }
             ("chapters", Some((slug, "md"))) => insert(&mut self.chapters, slug, file),
             ("pages", Some((slug, "md"))) => insert(&mut self.pages, slug, file),
-            ("walkthroughs", Some((slug, "md"))) => insert(&mut self.walkthroughs, slug, file),
+            ("worked-designs", Some((slug, "md"))) => insert(&mut self.worked_designs, slug, file),
             ("simulations", Some((slug, "toml"))) => insert(&mut self.simulations, slug, file),
             ("lessons", Some((slug, "toml"))) => insert(&mut self.lessons, slug, file),
             ("tasks", Some((lab, "toml"))) => insert(&mut self.tasks, lab, file),
@@ -193,7 +193,7 @@ impl<'a> ContentIndex<'a> {
             &self.pages,
             &self.challenges,
             &self.exercises,
-            &self.walkthroughs,
+            &self.worked_designs,
             &self.lessons,
             &self.courses,
         ];
@@ -207,7 +207,7 @@ impl<'a> ContentIndex<'a> {
         }
     }
 
-    /// Checks that no page or walkthrough has a name that is already taken.
+    /// Checks that no page or worked design has a name that is already taken.
     fn check_name_conflicts(&self, problems: &Problems) {
         for (name, file) in self.pages.iter().filter(|(name, _)| RESERVED_SLUGS.contains(name)) {
             let message = format!("the page name `{name}` is reserved");
@@ -215,7 +215,7 @@ impl<'a> ContentIndex<'a> {
             problems.report(start(file), message, help);
         }
 
-        for (slug, file) in &self.walkthroughs {
+        for (slug, file) in &self.worked_designs {
             if self.chapters.contains_key(slug)
                 || self.pages.contains_key(slug)
                 || RESERVED_SLUGS.contains(slug)
@@ -227,12 +227,12 @@ impl<'a> ContentIndex<'a> {
         }
     }
 
-    /// Checks that each file that supplements a walkthrough or a chapter is named after one.
+    /// Checks that each file that supplements a worked design or a chapter is named after one.
     fn check_owners(&self, problems: &Problems) {
         for (slug, file) in &self.simulations {
-            if !self.walkthroughs.contains_key(slug) {
-                let message = format!("there is no walkthrough `{slug}` for these simulations");
-                problems.report(start(file), message, "name the file after its walkthrough");
+            if !self.worked_designs.contains_key(slug) {
+                let message = format!("there is no worked design `{slug}` for these simulations");
+                problems.report(start(file), message, "name the file after its worked design");
             }
         }
 
@@ -300,7 +300,7 @@ impl<'a> ContentIndex<'a> {
             syllabus: syllabus.unwrap_or_default(),
             figures,
             diagrams,
-            walkthroughs: self.walkthroughs.keys().copied().collect(),
+            worked_designs: self.worked_designs.keys().copied().collect(),
             listings: listings.collect(),
             pages: self.pages.keys().copied().chain(BUILT_IN_PAGES).collect(),
             chapters,

@@ -28,8 +28,8 @@ pub(super) struct BuildContext<'a> {
     pub(super) chapters: BTreeMap<&'a str, String>,
     /// The slugs of the standalone pages.
     pub(super) pages: BTreeSet<&'a str>,
-    /// The slugs of the walkthroughs.
-    pub(super) walkthroughs: BTreeSet<&'a str>,
+    /// The slugs of the worked designs.
+    pub(super) worked_designs: BTreeSet<&'a str>,
     /// The IDs of the design challenges.
     pub(super) challenges: Vec<&'a str>,
     /// The IDs of the coding exercises.

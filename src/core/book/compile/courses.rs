@@ -228,7 +228,9 @@ impl<'a> Parser<'a, '_> {
         let (noun, known): (_, Vec<&str>) = match kind {
             AssignmentKind::Chapter | AssignmentKind::Section => return self.reading(id),
             AssignmentKind::Lesson => ("lesson", self.assignable.lessons.clone()),
-            AssignmentKind::Design => ("worked design", ctx.walkthroughs.iter().copied().collect()),
+            AssignmentKind::Design => {
+                ("worked design", ctx.worked_designs.iter().copied().collect())
+            }
             AssignmentKind::Challenge => ("design challenge", ctx.challenges.clone()),
             AssignmentKind::Exercise => ("coding exercise", ctx.exercises.clone()),
             AssignmentKind::Question => {

@@ -20,8 +20,8 @@ const CHAPTER_BLOCKS: [BlockKind; 5] = [
     BlockKind::Interactive(InteractiveKind::Quiz),
 ];
 
-/// The interactive block types that are allowed in walkthroughs.
-const WALKTHROUGH_BLOCKS: [BlockKind; 3] = [
+/// The interactive block types that are allowed in worked designs.
+const WORKED_DESIGN_BLOCKS: [BlockKind; 3] = [
     BlockKind::Interactive(InteractiveKind::Lab),
     BlockKind::Interactive(InteractiveKind::Live),
     BlockKind::Interactive(InteractiveKind::Simulation),
@@ -65,7 +65,7 @@ pub(super) enum GeneratedKind {
 impl BlockKind {
     /// Returns the block type with this keyword, wherever it may be allowed.
     fn from_keyword(keyword: &str) -> Option<Self> {
-        let mut kinds = CHAPTER_BLOCKS.into_iter().chain(WALKTHROUGH_BLOCKS).chain(PAGE_BLOCKS);
+        let mut kinds = CHAPTER_BLOCKS.into_iter().chain(WORKED_DESIGN_BLOCKS).chain(PAGE_BLOCKS);
         kinds.find(|kind| kind.keyword() == keyword)
     }
 
@@ -185,7 +185,9 @@ impl<'a> Renderer<'_, 'a, '_> {
     fn allowed_blocks(&self) -> &'static [BlockKind] {
         match self.writer.book {
             Some(_) => &PAGE_BLOCKS,
-            None if self.writer.ctx.walkthroughs.contains(self.writer.slug) => &WALKTHROUGH_BLOCKS,
+            None if self.writer.ctx.worked_designs.contains(self.writer.slug) => {
+                &WORKED_DESIGN_BLOCKS
+            }
             None => &CHAPTER_BLOCKS,
         }
     }
@@ -210,7 +212,7 @@ impl<'a> Renderer<'_, 'a, '_> {
         let help = match block {
             BlockKind::Generated(_) => "move it to the top level of a page in content/pages/",
             BlockKind::Interactive(InteractiveKind::Simulation) => {
-                "move it to the top level of a walkthrough"
+                "move it to the top level of a worked design"
             }
             BlockKind::Interactive(_) => {
                 "move it to the top level of a chapter, outside lists and blockquotes"

@@ -2,7 +2,7 @@
 
 use super::{
     html::escape_url, record::Link, run, source_text::SourceText, sources::is_https_url,
-    suggest::hint, walkthrough, writer::Writer,
+    suggest::hint, worked_design, writer::Writer,
 };
 
 impl<'a> Writer<'a> {
@@ -125,7 +125,7 @@ impl<'a> Writer<'a> {
         };
         let Some(url) = self.page_url(slug) else {
             let known: Vec<&str> =
-                self.ctx.chapters.keys().chain(&self.ctx.walkthroughs).copied().collect();
+                self.ctx.chapters.keys().chain(&self.ctx.worked_designs).copied().collect();
             let message = format!("unknown chapter `{slug}`");
             self.report_link(target, &message, &hint("chapters", slug, &known));
             return String::new();
@@ -148,14 +148,14 @@ impl<'a> Writer<'a> {
         format!(" href=\"{url}#{}\"", escape_url(anchor))
     }
 
-    /// Returns the URL of the page, chapter, or walkthrough with this slug, if there is one.
+    /// Returns the URL of the page, chapter, or worked design with this slug, if there is one.
     fn page_url(&self, slug: &str) -> Option<String> {
         if self.ctx.pages.contains(slug) {
             Some(format!("{slug}/"))
         } else if self.ctx.chapters.contains_key(slug) {
             Some(format!("chapter/{slug}/"))
-        } else if self.ctx.walkthroughs.contains(slug) {
-            Some(walkthrough::url(slug))
+        } else if self.ctx.worked_designs.contains(slug) {
+            Some(worked_design::url(slug))
         } else {
             None
         }

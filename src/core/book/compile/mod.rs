@@ -45,13 +45,13 @@ mod svg;
 mod syllabus;
 mod toml_string;
 mod toml_table;
-mod walkthrough;
+mod worked_design;
 mod writer;
 
 pub use catalog::{Catalog, CatalogError, LabInfo};
 pub use files::Files;
 pub use problem::Problem;
-pub use walkthrough::{Difficulty, Walkthrough};
+pub use worked_design::{Difficulty, WorkedDesign};
 
 use super::{
     Chapter, ChapterCard, Contents, Courses, Curriculum, GlossaryEntry, Markup, MockInterview,
@@ -83,7 +83,7 @@ pub struct Book {
     /// The standalone pages, in order.
     pub pages: Vec<Page>,
     /// The worked designs, in order.
-    pub walkthroughs: Vec<Walkthrough>,
+    pub worked_designs: Vec<WorkedDesign>,
     /// The page of each lab. Filled in by the prerenderer, like [`Contents::labs`].
     pub labs: Vec<Page>,
     /// The text of each lesson's file, by slug. The prerenderer parses them, because that needs the
@@ -118,14 +118,14 @@ pub struct Book {
 impl Book {
     /// Iterates over every [`Page`], of whatever kind.
     pub fn all_pages(&self) -> impl Iterator<Item = &Page> {
-        let walkthroughs = self.walkthroughs.iter().map(|walkthrough| &walkthrough.page);
+        let worked_designs = self.worked_designs.iter().map(|design| &design.page);
         self.pages
             .iter()
             .chain(&self.labs)
             .chain(&self.lessons)
             .chain(&self.designs)
             .chain(&self.exercises)
-            .chain(walkthroughs)
+            .chain(worked_designs)
             .chain(&self.home_figures)
     }
 }
@@ -177,14 +177,14 @@ fn build_book(
         records.push(record);
     }
 
-    let mut walkthroughs = Vec::new();
-    for (slug, file) in &content.walkthroughs {
+    let mut worked_designs = Vec::new();
+    for (slug, file) in &content.worked_designs {
         let simulations = content.simulations.get(slug).copied();
-        let (walkthrough, record) = walkthrough::render(&ctx, slug, file, simulations);
-        walkthroughs.extend(walkthrough);
+        let (worked_design, record) = worked_design::render(&ctx, slug, file, simulations);
+        worked_designs.extend(worked_design);
         records.push(record);
     }
-    walkthroughs.sort_by_key(|walkthrough| walkthrough.order);
+    worked_designs.sort_by_key(|design| design.order);
 
     let lessons = content.lessons.keys().copied().collect();
     let assignable = courses::Assignable { chapters: &chapters, lessons };
@@ -208,7 +208,7 @@ fn build_book(
         chapters,
         glossary,
         pages,
-        walkthroughs,
+        worked_designs,
         lesson_files: texts(&content.lessons),
         task_files: texts(&content.tasks),
         drills: drills.collect(),

@@ -7,7 +7,7 @@ use super::plain_text::{self, Section};
 use super::{Document, Kind, LabText, RunText};
 use crate::{
     Book, Chapter, GlossaryEntry, Heading, LabBlock, Markup, Page, Question, QuestionKind, Segment,
-    Source, Walkthrough,
+    Source, WorkedDesign,
 };
 
 /// The class attribute that identifies the lab index.
@@ -32,9 +32,9 @@ pub fn collect(book: &Book, lab_text: &dyn Fn(&str) -> Option<LabText>) -> Vec<D
         add_sources(&chapter.sources, &url, &mut cited, &mut documents);
     }
 
-    for walkthrough in &book.walkthroughs {
-        add_walkthrough(walkthrough, &mut documents);
-        add_sources(&walkthrough.page.sources, &walkthrough.url(), &mut cited, &mut documents);
+    for worked_design in &book.worked_designs {
+        add_worked_design(worked_design, &mut documents);
+        add_sources(&worked_design.page.sources, &worked_design.url(), &mut cited, &mut documents);
     }
 
     for page in &book.pages {
@@ -136,24 +136,24 @@ fn add_lab(
     });
 }
 
-fn add_walkthrough(walkthrough: &Walkthrough, documents: &mut Vec<Document>) {
-    let Page { card, outline, .. } = &walkthrough.page;
-    let names = [&walkthrough.products[..], &walkthrough.aliases].concat();
+fn add_worked_design(worked_design: &WorkedDesign, documents: &mut Vec<Document>) {
+    let Page { card, outline, .. } = &worked_design.page;
+    let names = [&worked_design.products[..], &worked_design.aliases].concat();
     let text = format!("{}\nAlso called: {}\n", card.description, names.join(", "));
     let mut sections = vec![Section { text, ..Section::default() }];
-    for segment in &walkthrough.segments {
+    for segment in &worked_design.segments {
         if let Segment::Html(markup) = segment {
             append_markup(markup, &mut sections);
         }
     }
 
     let first_section = documents.len();
-    let url = walkthrough.url();
+    let url = worked_design.url();
     let page = PageInfo { url: &url, title: &card.title, parent: "Worked design", outline };
     add_sections(&page, &[], sections, documents);
 
     // People search for both “Dropbox” and “design Dropbox.”
-    let names = once(&walkthrough.name).chain(&names);
+    let names = once(&worked_design.name).chain(&names);
     documents[first_section].aliases =
         names.flat_map(|name| [name.clone(), format!("design {name}")]).collect();
 }

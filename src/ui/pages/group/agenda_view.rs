@@ -199,7 +199,7 @@ fn demo_details(demo: Demo<'_>) -> AnyView {
 fn mock_details(meeting: &Meeting) -> Option<AnyView> {
     let contents = expect_context::<Library>().contents;
     let card =
-        contents.walkthroughs.iter().find(|card| Some(&card.slug) == meeting.mock.as_ref())?;
+        contents.worked_designs.iter().find(|card| Some(&card.slug) == meeting.mock.as_ref())?;
 
     let pairs = meeting.pairs().into_iter().filter_map(|group| {
         let (candidate, interviewers) = group.split_last()?;

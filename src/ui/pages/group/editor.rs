@@ -328,7 +328,7 @@ fn preview(event: leptos::ev::MouseEvent) {
 /// The problem for the mock interviews, and the members to pair.
 #[component]
 fn MockPicker(meeting: RwSignal<Meeting>) -> impl IntoView {
-    let cards = StoredValue::new(expect_context::<Library>().contents.walkthroughs.clone());
+    let cards = StoredValue::new(expect_context::<Library>().contents.worked_designs.clone());
     let problems = cards.get_value().into_iter().map(|card| (card.slug, card.title));
     let options = [(String::new(), "None".to_owned())].into_iter().chain(problems).collect();
     let selected = Signal::derive(move || meeting.read().mock.clone().unwrap_or_default());

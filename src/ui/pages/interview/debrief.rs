@@ -1,4 +1,4 @@
-//! The reader's work beside the walkthrough, with a self-assessed rubric.
+//! The reader's work beside the worked design, with a self-assessed rubric.
 
 use std::time::Duration;
 
@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use super::phase::Phase;
 use super::whiteboard::{Whiteboard, editor_design_link, latest_drawing};
 use super::{Mock, estimates, inline, setup_url, timer};
-use crate::design::walkthrough_url;
+use crate::design::worked_design_url;
 use crate::drill::format_duration;
 use crate::markup::HtmlBlock;
 use crate::questions::{level_label, undo_answer};
@@ -26,7 +26,7 @@ struct Point {
     id: String,
     part: Assessed,
     text: Markup,
-    /// Where the walkthrough explains it, unless the debrief already shows its answer.
+    /// Where the worked design explains it, unless the debrief already shows its answer.
     section: Option<Heading>,
 }
 
@@ -65,7 +65,7 @@ pub fn view(mock: Mock) -> AnyView {
 
     let resume = move |_| timer::resume(mock);
     let worked_design =
-        NextActivity::new("Next", "Read the worked design", &walkthrough_url(&problem.slug));
+        NextActivity::new("Next", "Read the worked design", &worked_design_url(&problem.slug));
 
     view! {
         <div class="page wide-page practice mock-debrief">
@@ -312,7 +312,7 @@ fn missed_item(mock: Mock, point: Point) -> impl IntoView {
         _ => "Prepare for: ",
     };
     let link = point.section.map(|section| {
-        let url = format!("{}#{}", walkthrough_url(&mock.slug()), section.id);
+        let url = format!("{}#{}", worked_design_url(&mock.slug()), section.id);
         view! {
             " "
             <a href=url>{section.text}</a>

@@ -17,7 +17,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use leptos_router::hooks::use_query_map;
 
-use crate::design::walkthrough_url;
+use crate::design::worked_design_url;
 use crate::form;
 use crate::head::page_title;
 use crate::library::{Library, LoadState};
@@ -118,7 +118,8 @@ pub fn InterviewPage() -> impl IntoView {
 
     let requested = Memo::new(move |_| {
         let query = query.get();
-        let is_known = |slug: &String| contents.walkthroughs.iter().any(|card| card.slug == *slug);
+        let is_known =
+            |slug: &String| contents.worked_designs.iter().any(|card| card.slug == *slug);
         let problem = query.get("problem").filter(|slug| is_hydrated.get() && is_known(slug))?;
 
         match query.get_str("view") {
@@ -200,9 +201,9 @@ impl Mock {
         self.problem.read_value().slug.clone()
     }
 
-    /// Renders the walkthrough's design steps and deep dives, collapsed.
+    /// Renders the worked design's design steps and deep dives, collapsed.
     fn reasoning(self) -> AnyView {
-        let url = walkthrough_url(&self.problem.read_value().slug);
+        let url = worked_design_url(&self.problem.read_value().slug);
         let reasoning = self.content.read_value().reasoning.clone();
 
         let sections = reasoning.into_iter().map(|(heading, text)| {

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 
 use super::phase::Phase;
 use super::{Mock, inline, url};
-use crate::design::walkthrough_url;
+use crate::design::worked_design_url;
 use crate::form;
 use crate::markup::HtmlBlock;
 use crate::questions::level_label;
@@ -28,7 +28,7 @@ pub fn view(mock: Mock) -> AnyView {
         }
     });
 
-    // The checks outlast a reload or a visit to the walkthrough, but not the tab.
+    // The checks outlast a reload or a visit to the worked design, but not the tab.
     let checked = storage::draft(&format!("script/{}", problem.slug));
     let rubric = mock.rubric().into_iter().map(|(level, points)| {
         let boxes = points.iter().map(|point| checkbox(point, checked)).collect_view();
@@ -73,7 +73,7 @@ pub fn view(mock: Mock) -> AnyView {
                     </button>
                 </p>
                 <p>
-                    "Then send them " <a href=walkthrough_url(&problem.slug)>"the worked design"</a>
+                    "Then send them " <a href=worked_design_url(&problem.slug)>"the worked design"</a>
                     "."
                 </p>
             </section>

@@ -18,7 +18,7 @@ const LENGTHS: [(u16, &str); 2] = [(FULL_MINUTES, "45 minutes"), (SHORT_MINUTES,
 
 /// Renders the form, the link to the interviewer's script, and the reader's earlier interviews.
 pub fn view() -> AnyView {
-    let cards = StoredValue::new(expect_context::<Library>().contents.walkthroughs.clone());
+    let cards = StoredValue::new(expect_context::<Library>().contents.worked_designs.clone());
     let level = RwSignal::new(level::DEFAULT);
     let minutes = RwSignal::new(FULL_MINUTES);
     let problem = RwSignal::new(String::new());

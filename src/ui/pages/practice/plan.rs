@@ -6,7 +6,7 @@
 use std::cmp::Reverse;
 
 use super::{CHEAT_SHEETS_URL, level};
-use crate::design::walkthrough_url;
+use crate::design::worked_design_url;
 use crate::layout::chapter_url;
 use crate::questions::card_key;
 use crate::{drill, interview, review};
@@ -432,7 +432,7 @@ impl<'a> Builder<'a> {
             key: design_key(&problem.slug),
             chapter: None,
             title: problem.name.clone(),
-            url: walkthrough_url(&problem.slug),
+            url: worked_design_url(&problem.slug),
             minutes: problem.minutes,
             priority,
             done_at: None,

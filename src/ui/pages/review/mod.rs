@@ -325,7 +325,7 @@ fn build_queue(cards: &[book::Card], doc: &Document) -> ReviewQueue {
     let candidates = cards.iter().map(|card| Candidate {
         key: &card.name,
         // A worked design's cards would spoil it, so only a mock interview adds them.
-        is_read: card.walkthrough.is_none()
+        is_read: card.worked_design.is_none()
             && (doc.is_read(&card.chapter) || doc.is_section_read(&card.chapter, &card.section)),
         seconds: match card.face {
             CardFace::Term { .. } => TERM_SECS,

@@ -73,7 +73,7 @@ fn weak_sections(cards: &[Card], doc: &Document) -> Vec<WeakSection> {
 
 /// Returns the URL of the section of a chapter or a worked design that a card comes from.
 fn section_url(card: &Card) -> String {
-    let anchor = if card.walkthrough.is_some() { &card.anchor } else { &card.section };
+    let anchor = if card.worked_design.is_some() { &card.anchor } else { &card.section };
     format!("{}#{anchor}", card.page_url())
 }
 
@@ -148,7 +148,7 @@ mod tests {
             section: section.to_owned(),
             title: section.to_uppercase(),
             anchor: String::new(),
-            walkthrough: None,
+            worked_design: None,
             face: CardFace::Term { term: String::new(), text: Markup::default() },
         }
     }

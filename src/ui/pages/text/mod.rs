@@ -137,7 +137,7 @@ fn render_segment(segment: &Segment, progress: Option<String>) -> Html {
     }
 }
 
-/// Renders text segments and figures that have no reading progress, such as a walkthrough's.
+/// Renders text segments and figures that have no reading progress, such as a worked design's.
 #[must_use]
 pub fn segments(segments: &[Segment]) -> Html {
     html! { @for segment in segments { (render_segment(segment, None)) } }
@@ -241,7 +241,7 @@ pub fn exercise_page(start: &str, prerendered: &Markup) -> String {
         .into_string()
 }
 
-/// Like [`editor`], for a figure in a walkthrough.
+/// Like [`editor`], for a figure in a worked design.
 #[must_use]
 pub fn simulation(start: &str, prerendered: &Markup) -> String {
     mount_point(EDITOR, start, Mount::Figure(""), prerendered).into_string()

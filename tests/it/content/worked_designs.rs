@@ -1,10 +1,10 @@
-//! Tests for walkthroughs: their structure, their interview data, and links to them.
+//! Tests for worked designs: their structure, their interview data, and links to them.
 
 use hb_book::{Markup, Measure, Segment};
 
 use super::support::{Edit, build_ok, check};
 
-const PATH: &str = "walkthroughs/counter.md";
+const PATH: &str = "worked-designs/counter.md";
 const FILES: [Edit<'_>; 4] = [
     ("figures/races.toml", "", r#"components = [{ name = "Likes", kind = "database" }]"#),
     ("figures/shards.toml", "", r#"components = [{ name = "Shards", kind = "database" }]"#),
@@ -60,7 +60,7 @@ caption = "Two writers."
 "#,
     ),
 ];
-/// Marks the start of the file, where problems with the whole walkthrough are reported.
+/// Marks the start of the file, where problems with the whole worked design are reported.
 const AT_START: Edit<'_> = (PATH, "+++\norder", "‸+++\norder");
 
 #[track_caller]
@@ -70,21 +70,22 @@ fn check_edits(edits: &[Edit<'_>], message: &str, help: &str) {
 
 #[test]
 fn keeps_the_interview_as_data_and_renders_it_around_the_text() {
-    let walkthrough = build_ok(&FILES).walkthroughs.remove(0);
-    let interview = &walkthrough.interview;
+    let worked_design = build_ok(&FILES).worked_designs.remove(0);
+    let interview = &worked_design.interview;
     assert_eq!(interview.prompt, Markup(Some("Count <em>likes</em>.".into())));
     let point = &interview.levels[0][0];
     assert_eq!((point.text.0.as_deref(), &*point.section.text), (Some("Counts."), "All of it"));
     assert_eq!(interview.design_questions[2].prompt.0.as_deref(), Some("Z?"));
-    let ids: Vec<_> = walkthrough.page.outline.iter().map(|heading| heading.id.as_str()).collect();
+    let ids: Vec<_> =
+        worked_design.page.outline.iter().map(|heading| heading.id.as_str()).collect();
     assert_eq!((ids[0], &ids[ids.len() - 2..]), ("prompt", &["levels", "follow-ups"][..]));
-    let Some(Segment::Html(Markup(Some(last)))) = walkthrough.segments.last() else { panic!() };
+    let Some(Segment::Html(Markup(Some(last)))) = worked_design.segments.last() else { panic!() };
     assert!(last.contains("D?") && last.contains("Now unlike."), "{last}");
-    assert!(walkthrough.thumbnail.contains("&lt;App&gt;"));
+    assert!(worked_design.thumbnail.contains("&lt;App&gt;"));
 }
 
 #[test]
-fn links_to_a_walkthrough_are_checked() {
+fn links_to_a_worked_design_are_checked() {
     let page = |link: &str| {
         format!(
             "+++\ntitle = 'More'\norder = 9\ndescription = '{}'\n+++\n[it]({link})",
@@ -104,7 +105,7 @@ fn links_to_a_walkthrough_are_checked() {
 
 #[test]
 fn reads_the_key_estimates() {
-    let estimates = build_ok(&FILES).walkthroughs.remove(0).interview.estimates;
+    let estimates = build_ok(&FILES).worked_designs.remove(0).interview.estimates;
     let numbers = Vec::from_iter(estimates.iter().map(|entry| (entry.value, entry.measure)));
 
     assert_eq!(numbers, [(1_200.0, Measure::Rate), (3.6e12, Measure::Size)]);
@@ -186,7 +187,7 @@ fn requires_the_standard_sections() {
     for (heading, replacement) in edits {
         check_edits(
             &[AT_START, (PATH, heading, replacement)],
-            "the walkthrough doesn't have the standard sections",
+            "the worked design doesn't have the standard sections",
             help,
         );
     }
@@ -196,7 +197,7 @@ fn requires_the_standard_sections() {
 fn requires_a_figure_that_runs() {
     check_edits(
         &[AT_START, (PATH, "```simulation race\ncaption = \"Two writers.\"\n```\n", "")],
-        "the walkthrough has no figure that runs",
+        "the worked design has no figure that runs",
         "add a `simulation` or a `live` block",
     );
 }

@@ -1,7 +1,7 @@
-//! Worked designs (`walkthroughs/*.md`). `docs/walkthroughs.md` describes the format.
+//! Worked designs (`worked-designs/*.md`). `docs/worked-designs.md` describes the format.
 //!
 //! The front matter holds the interview as data. It's rendered as the sections before and after the
-//! text, so every walkthrough has the same structure.
+//! text, so every worked design has the same structure.
 
 use std::{collections::BTreeSet, ops::RangeInclusive};
 
@@ -39,7 +39,7 @@ const DEEP_DIVE: &str = "deep-dive-";
 /// How many deep dives a design can have.
 const DEEP_DIVE_COUNT: RangeInclusive<usize> = 2..=3;
 
-/// The values that a walkthrough's `order` can have.
+/// The values that a worked design's `order` can have.
 const ORDERS: RangeInclusive<i64> = 1..=999;
 
 /// The fewest questions that each of the interview's lists can have.
@@ -53,7 +53,7 @@ const LEVELS: [(&str, &str); 3] = [("mid", "Mid-level"), ("senior", "Senior"), (
 
 /// A worked design.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Walkthrough {
+pub struct WorkedDesign {
     /// Its page. The prerenderer fills in the text from `segments`.
     pub page: Page,
     /// Its position in the list.
@@ -117,7 +117,7 @@ impl Difficulty {
     }
 }
 
-impl Walkthrough {
+impl WorkedDesign {
     /// The anchor of the section with the complete diagram.
     pub const COMPLETE_DESIGN_ID: &str = "complete-design";
 
@@ -150,29 +150,29 @@ impl Walkthrough {
     }
 }
 
-/// Returns the URL of the walkthrough with this slug, relative to the site root.
+/// Returns the URL of the worked design with this slug, relative to the site root.
 pub(super) fn url(slug: &str) -> String {
     format!("walkthrough/{slug}/")
 }
 
-/// Renders a walkthrough, or returns only its record if a part of it is missing.
+/// Renders a worked design, or returns only its record if a part of it is missing.
 pub(super) fn render<'a>(
     ctx: &'a BuildContext<'a>,
     slug: &'a str,
     file: &'a SourceFile,
     simulations: Option<&SourceFile>,
-) -> (Option<Walkthrough>, ChapterRecord<'a>) {
+) -> (Option<WorkedDesign>, ChapterRecord<'a>) {
     let mut writer = Writer { url: url(slug), ..Writer::new(ctx, slug, Some(Vec::new())) };
-    let walkthrough = parse(&mut writer, file, simulations);
-    writer.record.is_complete = walkthrough.is_some();
-    (walkthrough, writer.record)
+    let worked_design = parse(&mut writer, file, simulations);
+    writer.record.is_complete = worked_design.is_some();
+    (worked_design, writer.record)
 }
 
 fn parse<'a>(
     writer: &mut Writer<'a>,
     file: &'a SourceFile,
     simulations: Option<&SourceFile>,
-) -> Option<Walkthrough> {
+) -> Option<WorkedDesign> {
     let ctx = writer.ctx;
     let source = SourceText::from_file(file);
     let (front, body) = front_matter::split(&source, ctx.problems)?;
@@ -184,7 +184,7 @@ fn parse<'a>(
     let (interview, segments) = render_sections(writer, table, &body)?;
     if !segments.iter().any(is_running_figure) {
         let help = "add a `simulation` or a `live` block";
-        writer.report(source.start(), "the walkthrough has no figure that runs", help);
+        writer.report(source.start(), "the worked design has no figure that runs", help);
     }
 
     let card = PageCard {
@@ -200,7 +200,7 @@ fn parse<'a>(
         sources: super::cited_sources(ctx, &writer.record),
     };
 
-    Some(Walkthrough {
+    Some(WorkedDesign {
         page,
         order: metadata.order?,
         name: metadata.name?.text().to_owned(),
@@ -360,12 +360,12 @@ fn check_sections<'a>(writer: &Writer<'a>, start: Location<'a>) {
     if ids != SECTIONS || !DEEP_DIVE_COUNT.contains(&deep_dives) {
         let help = "give the `##` headings these IDs: whiteboard, requirements, estimates, api, \
                     high-level-design, two or three that start with deep-dive-, and in-practice";
-        writer.report(start, "the walkthrough doesn't have the standard sections", help);
+        writer.report(start, "the worked design doesn't have the standard sections", help);
     }
 
-    if !writer.record.anchors.contains_key(Walkthrough::COMPLETE_DESIGN_ID) {
+    if !writer.record.anchors.contains_key(WorkedDesign::COMPLETE_DESIGN_ID) {
         let help = "end the high-level design with `### The complete design {#complete-design}`";
-        writer.report(start, "the walkthrough has no complete design", help);
+        writer.report(start, "the worked design has no complete design", help);
     }
 }
 
@@ -407,7 +407,7 @@ fn thumbnail<'a>(writer: &Writer<'a>, name: &SourceText<'a>) -> Option<String> {
     let is_shown = writer.record.figures.contains(name.text());
     let Some(diagram) = writer.ctx.diagrams.get(name.text()).filter(|_| is_shown) else {
         let message =
-            format!("`{}` isn't an architecture diagram in this walkthrough", name.text());
+            format!("`{}` isn't an architecture diagram in this worked design", name.text());
         writer.report(name.start(), message, "name the TOML figure that shows the complete design");
         return None;
     };

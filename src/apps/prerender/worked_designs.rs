@@ -1,12 +1,12 @@
-//! Checks a walkthrough against its simulations file, and renders its figures and its page.
+//! Checks a worked design against its simulations file, and renders its figures and its page.
 
-use hb_book::{Markup, Problem, Segment, Walkthrough};
+use hb_book::{Markup, Problem, Segment, WorkedDesign};
 use hb_components::site::design_url::{design_url, sandbox_url};
 use hb_design::comparison::Simulations;
 use hb_design::{SEEDS, link};
 use hb_design_editor::mount::{self, Start};
 use hb_lab_runtime::render::render_to_string;
-use hb_pages::design::walkthrough_url;
+use hb_pages::design::worked_design_url;
 use hb_pages::layout::chapter_url;
 use hb_pages::{interview, text};
 use maud::html;
@@ -19,21 +19,21 @@ fn path(slug: &str) -> String {
 ///
 /// # Errors
 /// Returns the first problem in the file, or both lists of figures if they differ.
-pub fn validate(walkthrough: &Walkthrough) -> Result<(), Problem> {
+pub fn validate(worked_design: &WorkedDesign) -> Result<(), Problem> {
     let problem = |line: Option<usize>, message: String| Problem {
-        file: path(&walkthrough.page.card.slug),
+        file: path(&worked_design.page.card.slug),
         line: line.unwrap_or(1),
         column: 1,
         message,
-        help: "docs/walkthroughs.md describes the format".to_owned(),
+        help: "docs/worked-designs.md describes the format".to_owned(),
     };
 
-    let simulations = walkthrough.simulations.as_deref().map(Simulations::from_toml).transpose();
+    let simulations = worked_design.simulations.as_deref().map(Simulations::from_toml).transpose();
     let simulations =
         simulations.map_err(|mut error| problem(error.line.take(), error.to_string()))?;
 
     let defined = simulations.as_ref().map(Simulations::ids).unwrap_or_default();
-    let shown = walkthrough.segments.iter().filter_map(|segment| match segment {
+    let shown = worked_design.segments.iter().filter_map(|segment| match segment {
         Segment::Simulation(figure) => Some(figure.id.as_str()),
         _ => None,
     });
@@ -58,19 +58,19 @@ pub fn figure(slug: &str, file: &str, id: &str) -> Result<String, String> {
     }
 
     let start = crate::data::json(&Start::Comparison(comparison))?;
-    let html = render_to_string(&walkthrough_url(slug), || mount::view(&start));
+    let html = render_to_string(&worked_design_url(slug), || mount::view(&start));
     Ok(text::simulation(&start, &Markup(Some(html))))
 }
 
 /// Returns where to build a problem: its challenge, or else the sandbox with its simplest design.
-pub fn build_url(walkthrough: &Walkthrough) -> Option<String> {
-    let challenge = walkthrough.challenge.as_deref().map(design_url);
-    challenge.or_else(|| Some(sandbox_url(&starter(walkthrough)?)))
+pub fn build_url(worked_design: &WorkedDesign) -> Option<String> {
+    let challenge = worked_design.challenge.as_deref().map(design_url);
+    challenge.or_else(|| Some(sandbox_url(&starter(worked_design)?)))
 }
 
 /// Returns the simplest design, encoded as in a link, if there is one and it fits in a link.
-fn starter(walkthrough: &Walkthrough) -> Option<String> {
-    let file = walkthrough.simulations.as_ref()?;
+fn starter(worked_design: &WorkedDesign) -> Option<String> {
+    let file = worked_design.simulations.as_ref()?;
     // `validate` has already reported a file that doesn't parse.
     let simulations = Simulations::from_toml(file).ok()?;
 
@@ -79,23 +79,23 @@ fn starter(walkthrough: &Walkthrough) -> Option<String> {
 }
 
 /// Renders everything between the page's header and its link to the next activity.
-pub fn text(walkthrough: &Walkthrough) -> String {
-    let url = walkthrough.url();
-    let interview_url = interview::url(&walkthrough.page.card.slug, interview::FULL_MINUTES);
+pub fn text(worked_design: &WorkedDesign) -> String {
+    let url = worked_design.url();
+    let interview_url = interview::url(&worked_design.page.card.slug, interview::FULL_MINUTES);
 
     let html = html! {
         div.walkthrough-facts {
             p {
-                (walkthrough.difficulty.label()) " · " (walkthrough.minutes) " min read"
+                (worked_design.difficulty.label()) " · " (worked_design.minutes) " min read"
             }
             p {
                 "Skip to "
-                a href={ (url) "#" (Walkthrough::COMPLETE_DESIGN_ID) } { "the complete design" }
+                a href={ (url) "#" (WorkedDesign::COMPLETE_DESIGN_ID) } { "the complete design" }
                 " or " a href={ (url) "#levels" } { "what each level covers" }
             }
             p {
                 "Builds on: "
-                @for (index, need) in walkthrough.prerequisites.iter().enumerate() {
+                @for (index, need) in worked_design.prerequisites.iter().enumerate() {
                     @if index > 0 { " · " }
                     a href=(chapter_url(&need.slug)) {
                         (need.title.as_ref().unwrap_or(&need.slug))
@@ -103,11 +103,11 @@ pub fn text(walkthrough: &Walkthrough) -> String {
                 }
             }
         }
-        (text::segments(&walkthrough.segments))
-        @if let Some(build) = build_url(walkthrough) {
+        (text::segments(&worked_design.segments))
+        @if let Some(build) = build_url(worked_design) {
             aside.callout.callout-try {
                 p.callout-title { "Now build it" }
-                @if walkthrough.challenge.is_some() {
+                @if worked_design.challenge.is_some() {
                     p {
                         a href=(build) { "Take the design challenge" }
                         ". You start from the simplest design, and a simulation grades your \
