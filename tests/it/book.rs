@@ -185,7 +185,7 @@ fn html(segment: &Segment) -> Option<&str> {
 }
 
 #[test]
-fn review_cards_are_complete_and_link_to_sections() {
+fn flashcards_are_complete_and_link_to_sections() {
     let book = book();
     let runs = &book.drills;
     let mut cards = book::cards(&book);

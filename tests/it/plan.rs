@@ -230,7 +230,7 @@ fn the_calendar_has_an_event_for_each_day() {
 }
 
 #[test]
-fn every_mock_interview_has_model_answers_a_starting_design_and_review_cards() {
+fn every_mock_interview_has_model_answers_a_starting_design_and_flashcards() {
     let cards = hb_book::cards(&BOOK);
     for (problem, mock) in BOOK.curriculum.problems.iter().zip(&BOOK.interviews) {
         let sections = [

@@ -164,7 +164,7 @@ impl Assessed {
         }
     }
 
-    /// Returns the key of its review card. `problem` is the [`DesignProblem::slug`].
+    /// Returns the key of its flashcard. `problem` is the [`DesignProblem::slug`].
     pub fn card_key(&self, problem: &str) -> String {
         format!("design/{problem}/{}", self.id())
     }

@@ -48,13 +48,13 @@ mod curriculum;
 mod drill;
 mod estimate;
 #[cfg(not(target_arch = "wasm32"))]
+mod flashcards;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod html;
 #[cfg(not(target_arch = "wasm32"))]
 mod link_notes;
 mod model;
 pub mod reading_time;
-#[cfg(not(target_arch = "wasm32"))]
-mod review_cards;
 pub mod search;
 mod session;
 mod skeleton;
@@ -72,6 +72,8 @@ pub use curriculum::{
 pub use drill::{Answer, DrillInstance, DrillTemplate, VariableTable};
 pub use estimate::{Estimate, EstimateError, Measure, Unit, Verdict};
 #[cfg(not(target_arch = "wasm32"))]
+pub use flashcards::cards;
+#[cfg(not(target_arch = "wasm32"))]
 pub use link_notes::add_link_notes;
 pub use model::{
     Card, CardFace, Chapter, ChapterCard, Contents, Exercise, FollowUp, GlossaryEntry, Heading,
@@ -79,6 +81,4 @@ pub use model::{
     Prerequisite, Question, QuestionBank, QuestionCard, QuestionKind, Quiz, QuizOption, Segment,
     SimulationFigure, Source, word_count,
 };
-#[cfg(not(target_arch = "wasm32"))]
-pub use review_cards::cards;
 pub use session::{AgendaItem, Prompt, Session, Slide, Subject, describe_missing};

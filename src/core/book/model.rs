@@ -42,7 +42,7 @@ pub struct Contents {
     pub curriculum: String,
     /// The name of the courses' data file. Empty until the prerenderer sets it.
     pub courses: String,
-    /// The name of the review cards' data file. Empty until the prerenderer sets it.
+    /// The name of the flashcards' data file. Empty until the prerenderer sets it.
     pub cards: String,
     /// The interview reading lists, as chapter slugs with the most important first. Each [`Level`]
     /// lists only what it adds to the levels below.

@@ -59,6 +59,7 @@ mod codec;
 mod demo;
 mod design;
 mod drawing;
+mod flashcards;
 mod formatting;
 mod group;
 mod group_plan;
@@ -71,7 +72,6 @@ mod next;
 mod plan;
 mod reading;
 mod register;
-mod review;
 mod schedule;
 mod store;
 
@@ -85,6 +85,7 @@ pub use assignment::{Assignment, AssignmentKind};
 pub use codec::{BOOK_ID, Corruption, MAX_DOCUMENT_BYTES, ParsedDocument, VERSION, parse_document};
 pub use demo::{Demo, is_valid_run};
 pub use drawing::UnsavedDrawings;
+pub use flashcards::{Candidate, CardStatus, FlashcardQueue, SEED_COUNT};
 pub use formatting::{
     format_age, format_datetime, format_day, format_iso_date, format_iso_day, parse_iso_date,
     pluralize, weekday,
@@ -101,7 +102,6 @@ pub use register::{
     LwwMap, MAX_CODE_BYTES, MAX_DRAWING_BYTES, MAX_KEY_LEN, MAX_NOTE_LEN, MAX_TEXT_LEN,
     MAX_TIMESTAMP, Register, RegisterValue, ValueKind,
 };
-pub use review::{Candidate, CardStatus, ReviewQueue, SEED_COUNT};
 pub use schedule::Schedule;
 pub use store::{Storage, StorageHealth, Store};
 
@@ -150,7 +150,7 @@ pub struct Document {
     pub challenges: LwwMap,
     /// The value of the selected option, keyed by prediction, and the self-checks of designs.
     pub answers: LwwMap,
-    /// The answer history of each review card, keyed by card: `term/clock-skew`, `quiz/…`,
+    /// The answer history of each flashcard, keyed by card: `term/clock-skew`, `quiz/…`,
     /// `question/…`.
     pub cards: LwwMap,
     /// The reader's interview goal, under the keys `day`, `level`, and `minutes`, and their

@@ -91,8 +91,8 @@ pub fn App(
                             view=|| study::view(StudyRoute::Questions)
                         />
                         <Route
-                            path=at(StudyRoute::Review)
-                            view=|| study::view(StudyRoute::Review)
+                            path=at(StudyRoute::Flashcards)
+                            view=|| study::view(StudyRoute::Flashcards)
                         />
                         <Route
                             path=at(StudyRoute::Interview)

@@ -98,7 +98,7 @@ fn fixed_pages(contents: &Contents) -> Vec<PageMeta> {
         ),
         page(
             "/review/",
-            page_title(super::review::TITLE),
+            page_title(super::flashcards::TITLE),
             "Spaced repetition for what you’ve read: terms, quizzes, and interview questions in \
              five minutes a day.",
         ),

@@ -259,7 +259,7 @@ pub fn verdict_text(guess: i64, engine: Option<Result<MetricResult, LoadFailure>
     }
 }
 
-/// Adds the quiz to the review if the first choice is wrong. Later choices only show their
+/// Adds the quiz to the flashcards if the first choice is wrong. Later choices only show their
 /// explanations.
 fn record_miss(quiz: &Element, input: &Element) {
     let is_first = !quiz.has_attribute(ANSWERED_ATTR);

@@ -12,7 +12,7 @@
 //! - `practice/` has the study plan, which `practice/plan.rs` derives each day from the goal and
 //!   what has been done.
 //! - `interview/` is the mock design interview, `drill/` asks rapid questions, `bank/` lists them,
-//!   and `review/` has the flashcards.
+//!   and `flashcards/` has the flashcards.
 //! - `group/` shows, edits, and presents a study group's meetings.
 //!
 //! Every activity ends with a `NextLink` (`src/ui/components/site/next_activity.rs`), which leads
@@ -44,6 +44,7 @@ pub mod chapter;
 mod copy_math;
 pub mod design;
 pub mod drill;
+pub mod flashcards;
 mod form;
 pub mod glossary;
 pub mod group;
@@ -64,7 +65,6 @@ pub mod questions;
 pub mod read_marks;
 pub mod reading_position;
 pub mod reference;
-pub mod review;
 mod run_mount;
 pub mod search;
 pub mod site_section;

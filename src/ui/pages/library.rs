@@ -377,7 +377,7 @@ impl Library {
         get_or_load(self.courses, &self.contents.courses)
     }
 
-    /// Returns the review cards, fetching them if needed. Browser only.
+    /// Returns the flashcards, fetching them if needed. Browser only.
     #[must_use]
     pub fn cards(&self) -> LoadState<Vec<Card>> {
         get_or_load(self.cards, &self.contents.cards)

@@ -19,7 +19,7 @@ pub fn last_grade(doc: &Document, id: &str) -> Option<Grade> {
     Some(doc.review_history(&card_key(id))?.last()?.grade)
 }
 
-/// Undoes the latest answer to the review card with this key.
+/// Undoes the latest answer to the flashcard with this key.
 pub fn undo_answer(card: &str) {
     study_store::update(|doc, now| doc.undo_review(card, now));
 }
@@ -30,7 +30,7 @@ pub fn question_url(id: &str) -> String {
     format!("question/{id}/")
 }
 
-/// Returns the key of a question's review card.
+/// Returns the key of a question's flashcard.
 #[must_use]
 pub fn card_key(id: &str) -> String {
     format!("question/{id}")

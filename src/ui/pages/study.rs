@@ -10,11 +10,11 @@ use leptos::task::spawn_local;
 
 use crate::bank::BankPage;
 use crate::drill::DrillPage;
+use crate::flashcards::FlashcardsPage;
 use crate::group::GroupPage;
 use crate::interview::InterviewPage;
 use crate::library::LoadState;
 use crate::practice::{self, PlanPage, PracticePage};
-use crate::review::ReviewPage;
 use crate::your_data::YourDataPage;
 use hb_components::site::navigation::Navigation;
 use hb_components::site::release::diagnose_failure;
@@ -32,8 +32,8 @@ pub enum StudyRoute {
     Drill,
     /// The question bank.
     Questions,
-    /// The review cards.
-    Review,
+    /// The flashcards.
+    Flashcards,
     /// The mock interview.
     Interview,
     /// Study group meetings.
@@ -49,7 +49,7 @@ impl StudyRoute {
         Self::Plan,
         Self::Drill,
         Self::Questions,
-        Self::Review,
+        Self::Flashcards,
         Self::Interview,
         Self::Group,
         Self::YourData,
@@ -63,7 +63,7 @@ impl StudyRoute {
             Self::Plan => "plan",
             Self::Drill => "drill",
             Self::Questions => "questions",
-            Self::Review => "review",
+            Self::Flashcards => "review",
             Self::Interview => "interview",
             Self::Group => "group",
             Self::YourData => "your-data",
@@ -78,7 +78,7 @@ fn render(route: StudyRoute) -> AnyView {
         StudyRoute::Plan => PlanPage().into_any(),
         StudyRoute::Drill => DrillPage().into_any(),
         StudyRoute::Questions => BankPage().into_any(),
-        StudyRoute::Review => ReviewPage().into_any(),
+        StudyRoute::Flashcards => FlashcardsPage().into_any(),
         StudyRoute::Interview => InterviewPage().into_any(),
         StudyRoute::Group => GroupPage().into_any(),
         StudyRoute::YourData => YourDataPage().into_any(),

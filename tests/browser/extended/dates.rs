@@ -1,6 +1,6 @@
 //! Tests for pages that stay open while the date changes.
 
-use crate::extended::saving::start_review;
+use crate::extended::saving::start_flashcards;
 use crate::extended::study::{sample_progress, store_progress};
 use crate::support::session::{Session, browser};
 
@@ -24,7 +24,7 @@ async fn return_after(session: &Session, days: u32, event: &str) {
 #[test]
 fn due_count_updates_on_return_without_disrupting_card() {
     browser().with_script(AT_NOON).run_test(|session| async move {
-        start_review(&session).await;
+        start_flashcards(&session).await;
         session.execute("window.grades = document.querySelector('.grades')").await;
         return_after(&session, 1, "visibilitychange").await;
         session.wait_for_paint().await;

@@ -19,8 +19,8 @@ const FILL_STORAGE: &str = "let filler = '';
 const BLOCK_STORAGE: &str = "for (const name of ['localStorage', 'sessionStorage'])
     Object.defineProperty(window, name, { get() { throw new DOMException('blocked', 'SecurityError'); } });";
 
-/// Marks the sample chapter as read and reveals the answer on its first review card.
-pub async fn start_review(session: &Session) {
+/// Marks the sample chapter as read and reveals the answer on its first flashcard.
+pub async fn start_flashcards(session: &Session) {
     session.open("/about/").await;
     let document = Document::default().mark_chapter(chapter_slug(), true, 1);
     store_progress(session, &document.to_text()).await;
@@ -41,9 +41,9 @@ async fn export_from_notice(session: &Session) -> Document {
 }
 
 #[test]
-fn review_answer_survives_full_storage() {
+fn flashcard_answer_survives_full_storage() {
     browser().with_script(CAPTURE_DOWNLOADS).run_test(|session| async move {
-        start_review(&session).await;
+        start_flashcards(&session).await;
         session.execute(FILL_STORAGE).await;
         session.press("3").await;
         let exported = export_from_notice(&session).await;
@@ -76,7 +76,7 @@ fn export_includes_lab_changes_when_all_storage_is_blocked() {
 #[test]
 fn restores_storage_cleared_while_open() {
     browser().run_test(|session| async move {
-        start_review(&session).await;
+        start_flashcards(&session).await;
         session.execute("localStorage.clear()").await;
         session.press("3").await;
         session.wait_for_text(NOTICE, "was restored").await;
@@ -103,7 +103,7 @@ fn requests_persistence_and_advises_backup_until_granted() {
 #[test]
 fn advises_backup_without_storage_api() {
     browser().with_script("delete Navigator.prototype.storage;").run_test(|session| async move {
-        start_review(&session).await;
+        start_flashcards(&session).await;
         session.click("[data-command=end]").await;
         session.wait_for_text(".backup-advice", "Export a backup").await;
     });

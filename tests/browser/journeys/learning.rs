@@ -1,4 +1,4 @@
-//! Tests for the review.
+//! Tests for the flashcards.
 
 use fantoccini::key::Key;
 use hb_book::{Catalog as _, DrillInstance, DrillTemplate};
@@ -10,7 +10,7 @@ use crate::extended::study::{chapter_slug, store_progress, wait_until_stored};
 use crate::support::session::{Session, browser};
 use crate::support::site;
 
-const REVIEW: &str = "/review/";
+const FLASHCARDS: &str = "/review/";
 const CARD: &str = "document.querySelector('.review-card')";
 
 /// Marks the sample chapter as read, then opens `page`.
@@ -28,18 +28,18 @@ fn cards_remaining(count: usize) -> String {
 }
 
 #[test]
-fn empty_review_links_to_chapter() {
+fn empty_flashcards_page_links_to_chapter() {
     browser().run_test(|session| async move {
-        session.open(REVIEW).await;
+        session.open(FLASHCARDS).await;
         let has_link = "document.querySelector('.review-start a')?.getAttribute('href') === './'";
         session.wait_until("the link to the chapters appears", has_link).await;
     });
 }
 
 #[test]
-fn review_works_by_keyboard_and_persists() {
+fn flashcards_work_by_keyboard_and_persist() {
     browser().run_test(|session| async move {
-        open_with_chapter_read(&session, REVIEW).await;
+        open_with_chapter_read(&session, FLASHCARDS).await;
         session.click("[data-command=begin]").await;
         let has_focus = format!("{CARD} !== null && document.activeElement === {CARD}");
         session.wait_until("the first card has focus", &has_focus).await;
@@ -79,7 +79,7 @@ fn card_missed_three_times_links_to_source() {
         session.open("/").await;
         let due = "document.querySelector('.home-reminders').textContent === '1 flashcard due'";
         session.wait_until("the home page shows the card as due", due).await;
-        session.open(REVIEW).await;
+        session.open(FLASHCARDS).await;
         session.click("[data-command=begin]").await;
         let has_link = format!(
             "document.querySelector('.review-again a')?.getAttribute('href') === {}",
@@ -102,7 +102,7 @@ fn missed_run_card_returns_with_new_run() {
         store_progress(&session, &document.to_text()).await;
         let (_, wrong) = question_with_wrong_answer(run, document.seed_for(&name));
 
-        session.open(REVIEW).await;
+        session.open(FLASHCARDS).await;
         session.click("[data-command=begin]").await;
         let narration = "document.querySelector('.inline-lab-summary')?.innerText";
         let is_narrated = format!("({narration} ?? '').includes('writes $20')");
@@ -148,7 +148,7 @@ fn wrong_answer_shows_mistake_and_run() {
         store_progress(&session, &document.to_text()).await;
         let (instance, wrong) = question_with_wrong_answer(run, document.seed_for(&name));
 
-        session.open(REVIEW).await;
+        session.open(FLASHCARDS).await;
         session.click("[data-command=begin]").await;
         let question = format!(
             "document.querySelector('.review-card legend')?.textContent === {}",
@@ -168,7 +168,7 @@ fn wrong_answer_shows_mistake_and_run() {
 }
 
 #[test]
-fn missed_quiz_item_is_added_to_review() {
+fn missed_quiz_item_is_added_to_flashcards() {
     browser().run_test(|session| async move {
         session.open(&site::chapter_path()).await;
         session.click(".quiz .option-wrong input").await;
@@ -179,7 +179,7 @@ fn missed_quiz_item_is_added_to_review() {
 #[test]
 fn pages_show_notice_without_javascript() {
     browser().without_javascript().run_test(|session| async move {
-        for page in [REVIEW, "/practice/", "/drill/", "/interview/", "/group/"] {
+        for page in [FLASHCARDS, "/practice/", "/drill/", "/interview/", "/group/"] {
             session.open(page).await;
             let has_notice = "document.querySelector('.wasm-fallback').checkVisibility()";
             session.expect("the JavaScript notice is shown", has_notice).await;

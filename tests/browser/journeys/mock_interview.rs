@@ -1,4 +1,4 @@
-//! A mock design interview, from its prompt to the review.
+//! A mock design interview, from its prompt to the flashcards.
 
 use fantoccini::key::Key;
 use hb_book::Measure;

@@ -1,4 +1,4 @@
-//! Tests for the study plan, the drill, and their paths to the review.
+//! Tests for the study plan, the drill, and their paths to the flashcards.
 
 use crate::extended::study::wait_until_stored;
 use crate::support::session::{Session, browser};
@@ -7,7 +7,7 @@ use crate::support::task::Task;
 
 async fn wait_for_recent(session: &Session, count: usize) {
     let is_listed = format!("document.querySelectorAll('.review-recent li').length === {count}");
-    session.wait_until("the review lists the questions", &is_listed).await;
+    session.wait_until("the flashcards page lists the questions", &is_listed).await;
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn three_core_replication_questions_reach_the_flashcards_in_12_actions() {
 }
 
 #[test]
-fn chapter_grades_feed_the_review_and_its_questions_can_be_practiced() {
+fn chapter_grades_feed_the_flashcards_and_its_questions_can_be_practiced() {
     browser().run_test(|session| async move {
         session.open("/chapter/replication/#questions").await;
         session.click(".self-grade [value=missed]").await;
@@ -166,7 +166,7 @@ fn timed_drill_asks_follow_ups_before_the_answer_and_reports_its_own_score() {
 }
 
 #[test]
-fn empty_review_offers_starter_cards() {
+fn empty_flashcards_page_offers_starter_cards() {
     browser().run_test(|session| async move {
         session.open("/review/").await;
         session.click("[data-command=starter]").await;

@@ -1,4 +1,4 @@
-//! The drill: rapid, self-graded interview questions. The grades go to the review.
+//! The drill: rapid, self-graded interview questions. The grades go to the flashcards.
 
 mod question;
 mod record;

@@ -4,10 +4,10 @@ use leptos::html::{Div, Section};
 use leptos::prelude::*;
 
 use crate::chapter::chapter_link;
+use crate::flashcards::grade_buttons;
 use crate::library::{Library, LoadState};
 use crate::markup::HtmlBlock;
 use crate::questions::{GRADES, level_label};
-use crate::review::grade_buttons;
 use crate::text;
 use hb_book::QuestionCard;
 use hb_components::dom::{browser, storage};

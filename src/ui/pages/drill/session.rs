@@ -11,7 +11,7 @@ use super::record::{
 use super::{question, selection};
 use crate::chapter::chapter_link;
 use crate::questions::{card_key, question_url, record_grade, undo_answer};
-use crate::{practice, review};
+use crate::{flashcards, practice};
 use hb_book::{QuestionBank, QuestionCard};
 use hb_components::dom::browser;
 use hb_components::site::next_activity::NextLink;
@@ -119,7 +119,7 @@ impl Session {
                 <p class="session-bar">
                     <span>{position}</span>
                     <span role="timer">{time}</span>
-                    <a href=review::URL hidden=move || answered() == 0>
+                    <a href=flashcards::URL hidden=move || answered() == 0>
                         {move || format!("{} in your flashcards", answered())}
                     </a>
                     <button type="button" data-command="end" on:click=end>
@@ -221,7 +221,7 @@ impl Session {
                 <ol>{items}</ol>
                 {reading}
                 <p>
-                    "Your "<a href=review::URL>"flashcards"</a>
+                    "Your "<a href=flashcards::URL>"flashcards"</a>
                     " bring each question back, sooner if you missed it."
                 </p>
                 <NextLink fallback=practice::more_practice() />

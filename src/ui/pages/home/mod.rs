@@ -12,7 +12,7 @@ use crate::library::Library;
 use crate::print::WHOLE_BOOK_URL;
 use crate::reading_position::ContinueReading;
 use crate::site_section::SiteSection;
-use crate::{practice, review, text};
+use crate::{flashcards, practice, text};
 use hb_components::hydrate::hydration_boundary::HydrationBoundary;
 use hb_components::site::navigation::notify_when_ready;
 
@@ -111,7 +111,7 @@ fn Reminders() -> impl IntoView {
             1 => "1 flashcard due".to_owned(),
             count => format!("{count} flashcards due"),
         };
-        Some(view! { <a href=review::URL>{text}</a> })
+        Some(view! { <a href=flashcards::URL>{text}</a> })
     };
     view! { <p class="home-reminders">{countdown}{flashcards}</p> }
 }

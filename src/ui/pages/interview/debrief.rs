@@ -11,7 +11,7 @@ use crate::design::worked_design_url;
 use crate::drill::format_duration;
 use crate::markup::HtmlBlock;
 use crate::questions::{level_label, undo_answer};
-use crate::{form, review};
+use crate::{flashcards, form};
 use hb_book::{Assessed, FollowUp, Heading, Level, Markup, ScriptQuestion};
 use hb_components::dom::browser;
 use hb_components::site::design_url::design_url;
@@ -263,7 +263,7 @@ fn your_design(mock: Mock) -> AnyView {
     .into_any()
 }
 
-/// Renders what the reader didn't ask or cover, with the button that sends it to the review.
+/// Renders what the reader didn't ask or cover, with the button that sends it to the flashcards.
 fn improvements(mock: Mock) -> AnyView {
     let missed = Memo::new(move |_| {
         points(mock)
@@ -345,7 +345,7 @@ fn flashcard_button(mock: Mock, missed: Memo<Vec<Point>>) -> impl IntoView {
         is_saved().then(|| {
             view! {
                 "Added to your "
-                <a href=review::URL>"flashcards"</a>
+                <a href=flashcards::URL>"flashcards"</a>
                 "."
             }
         })

@@ -15,7 +15,7 @@ use self::plan::Plan;
 use crate::head::page_title;
 use crate::library::{Library, LoadState};
 use crate::questions::level_label;
-use crate::{bank, drill, form, group, interview, review};
+use crate::{bank, drill, flashcards, form, group, interview};
 use hb_book::Curriculum;
 use hb_components::site::backup::BackupAdvice;
 use hb_components::site::navigation::notify_when_ready;
@@ -53,8 +53,8 @@ const TOOLS: [Tool; 6] = [
         description: "Rapid questions with follow-ups, with or without a clock.",
     },
     Tool {
-        url: review::URL,
-        name: review::TITLE,
+        url: flashcards::URL,
+        name: flashcards::TITLE,
         description: "Five minutes a day on what you’ve read and missed.",
     },
     Tool {
@@ -121,7 +121,7 @@ pub fn PracticePage() -> impl IntoView {
     notify_when_ready(|| Some(page_title(TITLE)));
 
     let tools = TOOLS.map(|Tool { url, name, description }| {
-        let due = (url == review::URL).then(|| view! { <DueCount /> });
+        let due = (url == flashcards::URL).then(|| view! { <DueCount /> });
         view! {
             <li>
                 <a href=url>
@@ -217,7 +217,7 @@ pub fn PracticeNav(
         (URL, "Today"),
         (interview::URL, interview::TITLE),
         (drill::URL, drill::TITLE),
-        (review::URL, review::TITLE),
+        (flashcards::URL, flashcards::TITLE),
     ];
     let links = pages.map(|(url, name)| {
         view! {

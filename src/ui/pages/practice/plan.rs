@@ -9,7 +9,7 @@ use super::{CHEAT_SHEETS_URL, level};
 use crate::design::worked_design_url;
 use crate::layout::chapter_url;
 use crate::questions::card_key;
-use crate::{drill, interview, review};
+use crate::{drill, flashcards, interview};
 use hb_book::{ChapterCard, Contents, Curriculum, DesignProblem, Level, METHOD_CHAPTER, Topic};
 use hb_components::site::design_url::design_url;
 use hb_components::site::run_url::lesson_url;
@@ -155,7 +155,8 @@ impl Plan {
         let made_at = doc.goal_set_at()?;
         let done_times =
             candidates.iter().filter_map(|candidate| candidate.done_or_checked_at(doc));
-        let has_begun = done_times.chain(doc.task_checked_at(review::TASK)).any(|at| at > made_at);
+        let has_begun =
+            done_times.chain(doc.task_checked_at(flashcards::TASK)).any(|at| at > made_at);
 
         let mut plan =
             Self { goal, level, today, tasks: Vec::new(), omitted_designs: 0, has_begun };
@@ -181,7 +182,7 @@ impl Plan {
             return;
         }
 
-        let checked_at = doc.task_checked_at(review::TASK);
+        let checked_at = doc.task_checked_at(flashcards::TASK);
         let is_done =
             checked_at.is_some_and(|at| time.review_day_of(at / SECOND_MS) == time.today());
         if !is_done && doc.cards_due(time) == 0 {
@@ -191,11 +192,11 @@ impl Plan {
         let flashcards = Task {
             kind: Kind::Flashcards,
             title: "Cards that are due".to_owned(),
-            url: review::URL.to_owned(),
+            url: flashcards::URL.to_owned(),
             minutes: FLASHCARD_MINUTES,
             day: self.today,
             is_done,
-            key: Some(review::TASK.to_owned()),
+            key: Some(flashcards::TASK.to_owned()),
             chapter: None,
         };
         self.tasks.insert(0, flashcards);

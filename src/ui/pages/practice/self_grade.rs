@@ -47,7 +47,7 @@ pub fn buttons(question: &str) -> Html {
     }
 }
 
-/// Renders a notice that a card was added to the review, with a button that undoes it.
+/// Renders a notice that a card was added to the flashcards, with a button that undoes it.
 #[must_use]
 pub fn undo_notice(card: &str) -> Html {
     html! {

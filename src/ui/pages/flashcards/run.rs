@@ -1,4 +1,4 @@
-//! A review card generated from a lab run, which differs each time.
+//! A flashcard generated from a lab run, which differs each time.
 //!
 //! The run either uses different numbers or is shown up to a given time. The reader predicts the
 //! outcome, and the simulator runs it to grade the prediction.

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use leptos::prelude::*;
 
-use super::ReviewSession;
+use super::FlashcardSession;
 use crate::chapter::chapter_link;
 use crate::drill::grade_label;
 use crate::markup::HtmlBlock;
@@ -25,7 +25,7 @@ struct Answered<'a> {
 }
 
 /// Lists the questions, latest first, with a button to review them before they are due.
-pub(super) fn question_list(cards: &[Card], session: ReviewSession) -> impl IntoView + use<> {
+pub(super) fn question_list(cards: &[Card], session: FlashcardSession) -> impl IntoView + use<> {
     let recent = recently_answered(cards);
     let batch: Vec<usize> = recent.iter().map(|answered| answered.index).collect();
 

@@ -1,7 +1,9 @@
 //! Simulates 30 days of reviews for 100 readers who forget according to the FSRS model, and
-//! measures their retention. `cargo test --test it review -- --nocapture` prints the results.
+//! measures their retention. `cargo test --test it flashcards -- --nocapture` prints the results.
 
-use hb_study::{Candidate, CardStatus, Document, Grade, LocalTime, ReviewQueue, TARGET_RETENTION};
+use hb_study::{
+    Candidate, CardStatus, Document, FlashcardQueue, Grade, LocalTime, TARGET_RETENTION,
+};
 use hb_theory::Random;
 use rs_fsrs::{Parameters, Rating};
 
@@ -70,7 +72,7 @@ fn simulate_reader(reader_id: u64, stability_factor: f64, skip_one_in: u64, stat
         let hour = 8 + random.below(14);
         let mut now = (1_795_046_400 + day * 86_400 + hour * 3_600) * 1_000;
         let time = LocalTime { now, utc_offset: 0 };
-        let mut queue = ReviewQueue::build(candidates(day), &saved, time).next_batch(false).0;
+        let mut queue = FlashcardQueue::build(candidates(day), &saved, time).next_batch(false).0;
         let mut today = Document::default();
 
         while !queue.is_empty() {
@@ -95,7 +97,7 @@ fn simulate_reader(reader_id: u64, stability_factor: f64, skip_one_in: u64, stat
 
     let end = LocalTime { now: (1_795_046_400 + DAYS * 86_400) * 1_000, utc_offset: 0 };
     stats.overdue +=
-        ReviewQueue::build(candidates(DAYS), &saved, end).count_with_status(CardStatus::Due);
+        FlashcardQueue::build(candidates(DAYS), &saved, end).count_with_status(CardStatus::Due);
     for state in memory_states.into_iter().flatten() {
         let elapsed = (1_795_046_400.0 / 86_400.0) + 30.0 - state.at;
         stats.cards += 1;

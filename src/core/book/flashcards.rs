@@ -1,4 +1,4 @@
-//! Builds the review cards from definitions, quizzes, interview questions, and lab drills, and
+//! Builds the flashcards from definitions, quizzes, interview questions, and lab drills, and
 //! assigns each to its section. Native only.
 
 use std::collections::BTreeMap;

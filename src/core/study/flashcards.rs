@@ -41,7 +41,7 @@ pub enum CardStatus {
 /// The scheduling state of all cards at a point in time. Cards are identified by their index in the
 /// input.
 #[derive(Clone, Debug, Default)]
-pub struct ReviewQueue {
+pub struct FlashcardQueue {
     /// The status of each card.
     pub statuses: Vec<CardStatus>,
     /// The due cards, ordered by descending recall probability, since those are the cheapest to
@@ -64,7 +64,7 @@ struct QueuedCard {
     seconds: u32,
 }
 
-impl ReviewQueue {
+impl FlashcardQueue {
     /// Classifies every card and builds the queue.
     #[must_use]
     pub fn build<'a>(
@@ -222,9 +222,9 @@ mod tests {
 
     const NAMES: [&str; 12] = ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l"];
 
-    fn queue(doc: &Document, time: LocalTime) -> ReviewQueue {
+    fn queue(doc: &Document, time: LocalTime) -> FlashcardQueue {
         let card = |name| Candidate { key: name, is_read: name != "l", seconds: 30 };
-        ReviewQueue::build(NAMES.map(card), doc, time)
+        FlashcardQueue::build(NAMES.map(card), doc, time)
     }
 
     fn with_reviews(names: &[&str], grade: Grade, time: LocalTime) -> Document {

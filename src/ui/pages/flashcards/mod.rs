@@ -22,14 +22,14 @@ use hb_components::site::navigation::notify_when_ready;
 use hb_components::site::next_activity::NextLink;
 use hb_components::site::{clock, study_store};
 use hb_sim::cast;
-use hb_study::{Candidate, CardStatus, Document, Grade, ReviewQueue, pluralize};
+use hb_study::{Candidate, CardStatus, Document, FlashcardQueue, Grade, pluralize};
 
 /// The page title.
 pub const TITLE: &str = "Flashcards";
 /// The page URL, relative to the site root.
 pub const URL: &str = "review/";
 
-/// The key of the review among the plan's tasks.
+/// The key of the flashcards among the plan's tasks.
 pub const TASK: &str = "review";
 
 /// The number of cards offered to a reader who has none.
@@ -42,12 +42,12 @@ const QUIZ_SECS: u32 = 25;
 /// The estimated time to answer a question or to predict a run, in seconds.
 const QUESTION_SECS: u32 = 45;
 
-/// All of the book's review cards.
+/// All of the book's flashcards.
 type Cards = StoredValue<Arc<Vec<book::Card>>>;
 
-/// The state of a review session.
+/// The state of a flashcard session.
 #[derive(Clone, Copy, Debug, Default)]
-struct ReviewSession {
+struct FlashcardSession {
     /// The indices of the remaining cards, next card first.
     queue: RwSignal<Vec<usize>>,
     /// The number of answers given.
@@ -60,11 +60,11 @@ struct ReviewSession {
 
 /// The page at `/review/`.
 #[component]
-pub fn ReviewPage() -> impl IntoView {
+pub fn FlashcardsPage() -> impl IntoView {
     let library = expect_context::<Library>();
     notify_when_ready(|| Some(page_title(TITLE)));
     Effect::new(|_| study_store::open());
-    let session = ReviewSession::default();
+    let session = FlashcardSession::default();
 
     // A new reader needs no cards until they ask for some, so SSR never loads them.
     let state = Memo::new(move |_| {
@@ -72,7 +72,7 @@ pub fn ReviewPage() -> impl IntoView {
     });
     let content = move || match state.get() {
         None => view! { <EmptyState session /> }.into_any(),
-        Some(LoadState::Ready(cards)) => view! { <Reviewer cards session /> }.into_any(),
+        Some(LoadState::Ready(cards)) => view! { <Flashcards cards session /> }.into_any(),
         Some(LoadState::Loading) => view! { <p class="muted">"Loading cards…"</p> }.into_any(),
         Some(LoadState::Failed(error)) => view! { <p role="alert">{error}</p> }.into_any(),
     };
@@ -100,7 +100,7 @@ fn has_progress(doc: &Document) -> bool {
 
 /// Shown when the reader hasn't read anything yet.
 #[component]
-fn EmptyState(session: ReviewSession) -> impl IntoView {
+fn EmptyState(session: FlashcardSession) -> impl IntoView {
     let request_starter = move |_| session.wants_starter.set(true);
 
     view! {
@@ -118,7 +118,7 @@ fn EmptyState(session: ReviewSession) -> impl IntoView {
 
 /// Shows the current card during a session, and the overview otherwise.
 #[component]
-fn Reviewer(cards: Arc<Vec<book::Card>>, session: ReviewSession) -> impl IntoView {
+fn Flashcards(cards: Arc<Vec<book::Card>>, session: FlashcardSession) -> impl IntoView {
     let cards = StoredValue::new(cards);
     let contents = expect_context::<Library>().contents;
     Effect::new(move |_| {
@@ -130,7 +130,7 @@ fn Reviewer(cards: Arc<Vec<book::Card>>, session: ReviewSession) -> impl IntoVie
     let is_active = Memo::new(move |_| session.queue.with(|queue| !queue.is_empty()));
     move || {
         if is_active.get() {
-            view! { <ActiveReview cards session /> }.into_any()
+            view! { <ActiveSession cards session /> }.into_any()
         } else {
             view! {
                 <Overview cards session />
@@ -154,8 +154,8 @@ fn starter_cards(cards: &[book::Card], contents: &book::Contents) -> Vec<usize> 
 
 /// Shows the queued cards one at a time.
 #[component]
-fn ActiveReview(cards: Cards, session: ReviewSession) -> impl IntoView {
-    let ReviewSession { queue, answered, .. } = session;
+fn ActiveSession(cards: Cards, session: FlashcardSession) -> impl IntoView {
+    let FlashcardSession { queue, answered, .. } = session;
     let next = move || {
         answered.track();
         let index = queue.with_untracked(|queue| queue.first().copied())?;
@@ -165,7 +165,7 @@ fn ActiveReview(cards: Cards, session: ReviewSession) -> impl IntoView {
         next().map(|card| {
             let name = card.name.clone();
             let on_grade = Callback::new(move |grade| session.submit(&name, grade));
-            view! { <card::ReviewCard card on_grade /> }
+            view! { <card::Flashcard card on_grade /> }
         })
     };
 
@@ -181,7 +181,7 @@ fn ActiveReview(cards: Cards, session: ReviewSession) -> impl IntoView {
     }
 }
 
-impl ReviewSession {
+impl FlashcardSession {
     /// Starts a session on the cards with these indices.
     fn start(self, batch: Vec<usize>) {
         self.answered.set(0);
@@ -229,7 +229,7 @@ impl ReviewSession {
 
 /// An overview of due cards, scheduled cards, and weak sections.
 #[component]
-fn Overview(cards: Cards, session: ReviewSession) -> impl IntoView {
+fn Overview(cards: Cards, session: FlashcardSession) -> impl IntoView {
     let answered = session.answered.get_untracked();
     Effect::new(move |_| {
         // The focused card was just removed.
@@ -239,16 +239,15 @@ fn Overview(cards: Cards, session: ReviewSession) -> impl IntoView {
     });
 
     move || {
-        let review_queue =
-            cards.with_value(|cards| study_store::with(|doc| build_queue(cards, doc)));
+        let card_queue = cards.with_value(|cards| study_store::with(|doc| build_queue(cards, doc)));
         let [due, later, new] = [CardStatus::Due, CardStatus::Scheduled, CardStatus::New]
-            .map(|status| review_queue.count_with_status(status));
+            .map(|status| card_queue.count_with_status(status));
         if due + later + new == 0 {
             return view! { <EmptyState session /> }.into_any();
         }
 
         view! {
-            <ReviewPrompt review_queue=review_queue.clone() session answered />
+            <StartPrompt card_queue=card_queue.clone() session answered />
             <dl class="review-counts">
                 <div>
                     <dt>"Due"</dt>
@@ -265,7 +264,7 @@ fn Overview(cards: Cards, session: ReviewSession) -> impl IntoView {
             </dl>
             {cards.with_value(|cards| recent::question_list(cards, session))}
             {cards.with_value(|cards| stats::weak_section_list(cards))}
-            {cards.with_value(|cards| stats::chapter_table(cards, &review_queue))}
+            {cards.with_value(|cards| stats::chapter_table(cards, &card_queue))}
         }
         .into_any()
     }
@@ -273,14 +272,14 @@ fn Overview(cards: Cards, session: ReviewSession) -> impl IntoView {
 
 /// Today's status, with a button to start reviewing.
 #[component]
-fn ReviewPrompt(
-    review_queue: ReviewQueue,
-    session: ReviewSession,
+fn StartPrompt(
+    card_queue: FlashcardQueue,
+    session: FlashcardSession,
     answered: usize,
 ) -> impl IntoView {
-    let (today, seconds) = review_queue.next_batch(false);
+    let (today, seconds) = card_queue.next_batch(false);
     let is_done = today.is_empty();
-    let batch = if is_done { review_queue.next_batch(true).0 } else { today };
+    let batch = if is_done { card_queue.next_batch(true).0 } else { today };
 
     let message = match (is_done, answered) {
         (true, _) if batch.is_empty() => {
@@ -321,7 +320,7 @@ fn format_length(cards: usize, seconds: u32) -> String {
 }
 
 /// Returns the reader's review queue as of now.
-fn build_queue(cards: &[book::Card], doc: &Document) -> ReviewQueue {
+fn build_queue(cards: &[book::Card], doc: &Document) -> FlashcardQueue {
     let candidates = cards.iter().map(|card| Candidate {
         key: &card.name,
         // A worked design's cards would spoil it, so only a mock interview adds them.
@@ -333,7 +332,7 @@ fn build_queue(cards: &[book::Card], doc: &Document) -> ReviewQueue {
             CardFace::Question { .. } | CardFace::Run(_) => QUESTION_SECS,
         },
     });
-    ReviewQueue::build(candidates, doc, clock::local_time())
+    FlashcardQueue::build(candidates, doc, clock::local_time())
 }
 
 #[cfg(test)]

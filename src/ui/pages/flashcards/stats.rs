@@ -1,4 +1,4 @@
-//! Review statistics: card counts per chapter and the reader's weakest sections.
+//! Flashcard statistics: card counts per chapter and the reader's weakest sections.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -9,7 +9,7 @@ use crate::chapter::chapter_link;
 use hb_book::Card;
 use hb_components::site::study_store;
 use hb_components::widgets::data_table::DataTable;
-use hb_study::{Answers, CardStatus, Document, ReviewQueue, pluralize};
+use hb_study::{Answers, CardStatus, Document, FlashcardQueue, pluralize};
 
 /// The maximum number of weak sections to list.
 const MAX_WEAK_SECTIONS: usize = 5;
@@ -78,7 +78,7 @@ fn section_url(card: &Card) -> String {
 }
 
 /// Renders a table with one row per chapter that has cards.
-pub fn chapter_table(cards: &[Card], queue: &ReviewQueue) -> impl IntoView + use<> {
+pub fn chapter_table(cards: &[Card], queue: &FlashcardQueue) -> impl IntoView + use<> {
     let rows = counts_by_chapter(cards, queue).into_iter().map(|(chapter, counts)| {
         let cells =
             [counts.due, counts.scheduled, counts.new].map(|count| view! { <td>{count}</td> });
@@ -119,7 +119,7 @@ impl CardCounts {
 }
 
 /// Returns the counts of each chapter that has unlocked cards, in book order.
-fn counts_by_chapter<'a>(cards: &'a [Card], queue: &ReviewQueue) -> Vec<(&'a str, CardCounts)> {
+fn counts_by_chapter<'a>(cards: &'a [Card], queue: &FlashcardQueue) -> Vec<(&'a str, CardCounts)> {
     let mut chapters: Vec<(&str, CardCounts)> = Vec::new();
     for (card, &status) in cards.iter().zip(&queue.statuses) {
         if let Some((_, counts)) = chapters.iter_mut().find(|(slug, _)| *slug == card.chapter) {
@@ -190,7 +190,7 @@ mod tests {
             seconds: 1,
         });
 
-        let queue = ReviewQueue::build(candidates, &doc, time);
+        let queue = FlashcardQueue::build(candidates, &doc, time);
 
         let counts = CardCounts { due: 0, scheduled: 1, new: 2 };
         assert_eq!(counts_by_chapter(&all_cards, &queue), [("one", counts)]);

@@ -1,4 +1,4 @@
-//! A review card, answered by keyboard, by touch, or aloud.
+//! A flashcard, answered by keyboard, by touch, or aloud.
 //!
 //! Quizzes are graded automatically, runs by the simulator, and everything else by the reader.
 
@@ -25,9 +25,9 @@ const ROTATION_PERIOD: u64 = 60;
 /// The selector for a quiz's radio buttons, which are in the same order as its options.
 const OPTION_INPUTS: &str = ".option input";
 
-/// A review card. It takes focus when shown and handles keyboard shortcuts while focused.
+/// A flashcard. It takes focus when shown and handles keyboard shortcuts while focused.
 #[component]
-pub fn ReviewCard(
+pub fn Flashcard(
     /// The card to show.
     card: book::Card,
     /// Called with the grade to advance to the next card.
