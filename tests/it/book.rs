@@ -66,7 +66,7 @@ fn chapters_have_questions_at_every_level() {
 /// A question is the label of the control that reveals its answer, and controls can't be nested.
 #[test]
 fn questions_contain_no_links() {
-    for question in book().bank.questions {
+    for question in book().question_list.questions {
         assert!(!question.prompt.0.unwrap().contains("<a "), "{}", question.id);
     }
 }
@@ -195,7 +195,8 @@ fn flashcards_are_complete_and_link_to_sections() {
     cards.retain(|card| card.worked_design.is_none());
     let quizzes = book.chapters.iter().flat_map(|chapter| &chapter.segments);
     let quizzes = quizzes.filter(|segment| matches!(segment, Segment::Quiz(_)));
-    let expected = book.glossary.len() + quizzes.count() + book.bank.questions.len() + runs.len();
+    let expected =
+        book.glossary.len() + quizzes.count() + book.question_list.questions.len() + runs.len();
     assert_eq!(cards.len(), expected);
     for card in &cards {
         let mut chapters = book.chapters.iter();
@@ -221,7 +222,7 @@ fn interview_plan_lists_each_chapter_once() {
 #[test]
 fn pages_have_valid_unique_metadata() {
     let book = book();
-    let pages = all_pages(&book.contents, &book.chapters, &book.bank.questions);
+    let pages = all_pages(&book.contents, &book.chapters, &book.question_list.questions);
     for (index, page) in pages.iter().enumerate() {
         assert!(page.path.starts_with('/') && page.path.ends_with('/'), "{}", page.path);
         assert!(page.description.len() >= 20, "the description of {} is too short", page.path);

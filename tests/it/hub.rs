@@ -3,7 +3,7 @@
 use std::sync::LazyLock;
 
 use hb_book::{Book, Chapter, Files, METHOD_CHAPTER, QuestionKind, html};
-use hb_pages::{bank, text};
+use hb_pages::{question_list, text};
 
 static BOOK: LazyLock<Book> = LazyLock::new(|| {
     let files = Files::read(&hb_tests::repo_root().join("content")).unwrap();
@@ -28,8 +28,8 @@ fn links_to_everything_on_replication() {
         "lesson/quorum/",
         "lesson/replication-lag/",
         "lesson/merkle-sync/",
-        &bank::topic_url("replication"),
-        &bank::scenarios_url("replication"),
+        &question_list::topic_url("replication"),
+        &question_list::scenarios_url("replication"),
         "walkthrough/key-value-store/",
         "code/register/",
         "chapter/replication/#at-a-glance",

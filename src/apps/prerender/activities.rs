@@ -37,7 +37,7 @@ pub fn all(book: &Book, lessons: &[Script]) -> Vec<Activity> {
         .chain(lessons)
         .chain(designs)
         .chain(challenges)
-        .chain(book.bank.questions.iter().map(|card| question(book, card)))
+        .chain(book.question_list.questions.iter().map(|card| question(book, card)))
         .chain(book.curriculum.exercises.iter().map(exercise))
         .collect()
 }

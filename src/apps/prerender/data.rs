@@ -32,7 +32,7 @@ pub fn write_data(book: &Book, dir: &Path) -> Result<(), String> {
     write_atomic(dir, &book.contents.curriculum, json(&book.curriculum)?)?;
     write_atomic(dir, &book.contents.courses, json(&book.courses)?)?;
     write_atomic(dir, &book.contents.glossary, json(&book.glossary)?)?;
-    write_atomic(dir, &book.contents.questions, json(&book.bank)?)?;
+    write_atomic(dir, &book.contents.questions, json(&book.question_list)?)?;
     write_atomic(dir, &book.contents.search, json(&search_documents(book))?)?;
     write_atomic(dir, &book.contents.cards, json(&cards(book))?)?;
     write_atomic(dir, "data/contents.json", json(&book.contents)?)
@@ -97,7 +97,7 @@ pub fn assign_file_names(book: &mut Book, mode: BuildMode) -> Result<(), String>
     book.contents.pages = book.pages.iter().map(|page| page.card.clone()).collect();
 
     book.contents.glossary = file_name("glossary", &|| json(&book.glossary))?;
-    book.contents.questions = file_name("questions", &|| json(&book.bank))?;
+    book.contents.questions = file_name("questions", &|| json(&book.question_list))?;
     book.contents.search = file_name("search", &|| json(&search_documents(book)))?;
     book.contents.cards = file_name("cards", &|| json(&cards(book)))?;
     Ok(())
@@ -160,7 +160,7 @@ pub fn files_for<'a>(book: &'a Book, path: &str) -> Vec<&'a str> {
         }
         ("group", _) => vec![&contents.courses, &contents.questions],
         ("question", id) => {
-            let card = book.bank.questions.iter().find(|card| card.id == id);
+            let card = book.question_list.questions.iter().find(|card| card.id == id);
             let answers = card.and_then(|card| chapter(&card.chapter)).map(|card| &*card.answers);
             answers.into_iter().chain([contents.questions.as_str()]).collect()
         }
@@ -200,7 +200,7 @@ fn page_content(book: &Book, path: &str) -> PageContent {
         Some(_) => PageContent::Nothing,
         None => match path.trim_matches('/') {
             "glossary" => PageContent::Glossary(book.glossary.iter().map(without_text).collect()),
-            "questions" => PageContent::Questions(book.bank.skeleton()),
+            "questions" => PageContent::Questions(book.question_list.skeleton()),
             "" => book
                 .home_figures
                 .first()
@@ -218,7 +218,7 @@ fn find_page<'a>(pages: impl IntoIterator<Item = &'a Page>, slug: &str) -> PageC
 }
 
 fn find_question(book: &Book, id: &str) -> Option<PageContent> {
-    let card = book.bank.questions.iter().find(|card| card.id == id)?;
+    let card = book.question_list.questions.iter().find(|card| card.id == id)?;
     let mut questions = book.chapters.iter().flat_map(|chapter| &chapter.questions);
     let question = questions.find(|question| question.id == id)?;
     Some(PageContent::Question(card.skeleton(), question.skeleton()))

@@ -3,8 +3,8 @@
 use hb_book::{Book, Chapter, METHOD_CHAPTER, Markup, QuestionKind, WorkedDesign};
 use hb_components::site::design_url::exercise_url;
 use hb_components::site::run_url::lesson_url;
-use hb_pages::bank;
 use hb_pages::layout::chapter_url;
+use hb_pages::question_list;
 use hb_pages::questions::question_url;
 use hb_pages::text::HUB_ID;
 use hb_study::pluralize;
@@ -69,10 +69,15 @@ fn questions(chapter: &Chapter) -> Vec<Html> {
     }
     if !core.is_empty() {
         let count = pluralize(core.len(), "core question");
-        items.push(html! { li.hub-question-count { a href=(bank::topic_url(slug)) { (count) } } });
+        items.push(
+            html! { li.hub-question-count { a href=(question_list::topic_url(slug)) { (count) } } },
+        );
     }
     if !scenarios.is_empty() {
-        items.push(link_item(&pluralize(scenarios.len(), "scenario"), &bank::scenarios_url(slug)));
+        items.push(link_item(
+            &pluralize(scenarios.len(), "scenario"),
+            &question_list::scenarios_url(slug),
+        ));
     }
     items
 }

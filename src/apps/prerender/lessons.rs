@@ -65,7 +65,8 @@ fn validate(slug: &str, lesson: &Lesson, book: &Book) -> Result<(), Error> {
     )?;
     Field::new("description").range("length", lesson.description.chars().count(), 50..=160)?;
 
-    let question = book.bank.questions.iter().find(|question| question.id == lesson.question);
+    let question =
+        book.question_list.questions.iter().find(|question| question.id == lesson.question);
     Field::new("question").ensure(
         question.is_some_and(|question| question.kind == QuestionKind::Core),
         "use the ID of a core question in content/questions/",

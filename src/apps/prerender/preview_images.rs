@@ -53,7 +53,7 @@ impl PreviewImages {
             question: &contents.subtitle,
             number: 0,
         };
-        let questions = book.bank.questions.iter();
+        let questions = book.question_list.questions.iter();
         let chapter_by_question =
             questions.map(|question| (question.id.clone(), question.chapter.clone())).collect();
         Self { book: render_image("book", &card), chapters, chapter_by_question }

@@ -139,7 +139,7 @@ impl<'a> Site<'a> {
             site: self,
             source,
             shared_book: SharedBook::new(&book),
-            heads: all_pages(&book.contents, &book.chapters, &book.bank.questions),
+            heads: all_pages(&book.contents, &book.chapters, &book.question_list.questions),
             previews: PreviewImages::render(source),
             styles: Styles::write(&self.read_css()?, self.dir)?,
             book,

@@ -78,7 +78,7 @@ pub use link_notes::add_link_notes;
 pub use model::{
     Card, CardFace, Chapter, ChapterCard, Contents, Exercise, FollowUp, GlossaryEntry, Heading,
     LabBlock, Level, LiveFigure, Markup, Page, PageCard, Part, Predict, PredictOption,
-    Prerequisite, Question, QuestionBank, QuestionCard, QuestionKind, Quiz, QuizOption, Segment,
+    Prerequisite, Question, QuestionCard, QuestionKind, QuestionList, Quiz, QuizOption, Segment,
     SimulationFigure, Source, word_count,
 };
 pub use session::{AgendaItem, Prompt, Session, Slide, Subject, describe_missing};

@@ -34,7 +34,7 @@ pub struct Contents {
     pub home_figures: Vec<PageCard>,
     /// The name of the glossary's data file. Empty until the prerenderer sets it.
     pub glossary: String,
-    /// The name of the question bank's data file. Empty until the prerenderer sets it.
+    /// The name of the question list's data file. Empty until the prerenderer sets it.
     pub questions: String,
     /// The name of the search data file. Empty until the prerenderer sets it.
     pub search: String,
@@ -582,14 +582,14 @@ pub enum CardFace {
 
 /// The index of all interview questions.
 #[derive(Serialize, Deserialize, Clone, Debug, Default, PartialEq)]
-pub struct QuestionBank {
+pub struct QuestionList {
     /// The questions, in chapter order.
     pub questions: Vec<QuestionCard>,
     /// The concepts covered, as pairs of ID and plain-text term, sorted by term.
     pub terms: Vec<(String, String)>,
 }
 
-/// A question's entry in the question bank.
+/// A question's entry in the question list.
 #[derive(Serialize, Deserialize, Clone, Debug, Default, PartialEq)]
 pub struct QuestionCard {
     /// The ID. The question's page is at `question/<id>/`.

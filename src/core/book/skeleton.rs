@@ -1,7 +1,7 @@
 //! Page data without its prose, which is all that hydration needs once the text is in the DOM.
 
 use super::model::{
-    Chapter, ChapterCard, Contents, Markup, Page, PageCard, Question, QuestionBank, QuestionCard,
+    Chapter, ChapterCard, Contents, Markup, Page, PageCard, Question, QuestionCard, QuestionList,
 };
 
 /// A placeholder for markup that is already in the page.
@@ -58,7 +58,7 @@ impl Page {
     }
 }
 
-impl QuestionBank {
+impl QuestionList {
     /// Returns a copy without the question text.
     pub fn skeleton(&self) -> Self {
         Self {

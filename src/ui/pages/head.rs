@@ -92,7 +92,7 @@ fn fixed_pages(contents: &Contents) -> Vec<PageMeta> {
         ),
         page(
             "/questions/",
-            page_title(super::bank::TITLE),
+            page_title(super::question_list::TITLE),
             "What interviewers ask about distributed systems, with answers that you can say in a \
              minute, and scenarios to practice on.",
         ),

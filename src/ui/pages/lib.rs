@@ -11,8 +11,8 @@
 //!   comes from `src/apps/prerender/hub.rs`.
 //! - `practice/` has the study plan, which `practice/plan.rs` derives each day from the goal and
 //!   what has been done.
-//! - `interview/` is the mock design interview, `drill/` asks rapid questions, `bank/` lists them,
-//!   and `flashcards/` has the flashcards.
+//! - `interview/` is the mock design interview, `drill/` asks rapid questions, `question_list/`
+//!   lists them, and `flashcards/` has the flashcards.
 //! - `group/` shows, edits, and presents a study group's meetings.
 //!
 //! Every activity ends with a `NextLink` (`src/ui/components/site/next_activity.rs`), which leads
@@ -38,7 +38,6 @@
 
 pub mod about;
 pub mod app;
-pub mod bank;
 pub mod calendar;
 pub mod chapter;
 mod copy_math;
@@ -61,6 +60,7 @@ pub mod offline;
 pub mod practice;
 pub mod print;
 pub mod question;
+pub mod question_list;
 pub mod questions;
 pub mod read_marks;
 pub mod reading_position;

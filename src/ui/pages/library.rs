@@ -14,7 +14,7 @@ use super::layout::chapter_url;
 use hb_book::Book;
 use hb_book::{
     Card, Chapter, ChapterCard, Contents, Courses, Curriculum, GlossaryEntry, MockInterview, Page,
-    PageCard, Question, QuestionBank, QuestionCard,
+    PageCard, Question, QuestionCard, QuestionList,
 };
 use hb_components::dom::browser;
 use hb_components::site::release::diagnose_failure;
@@ -43,9 +43,9 @@ pub enum PageContent {
     Glossary(Vec<GlossaryEntry>),
     /// A page other than a chapter.
     Page(Page),
-    /// The question bank.
-    Questions(QuestionBank),
-    /// A single question, with its entry in the question bank.
+    /// The question list.
+    Questions(QuestionList),
+    /// A single question, with its entry in the question list.
     Question(QuestionCard, Question),
     /// The outlines of the study groups' courses.
     Courses(Courses),
@@ -141,7 +141,7 @@ pub struct SharedBook {
     chapters: FileMap<Chapter>,
     pages: FileMap<Page>,
     glossary: FileMap<Vec<GlossaryEntry>>,
-    bank: FileMap<QuestionBank>,
+    question_list: FileMap<QuestionList>,
     answers: FileMap<Vec<Arc<Question>>>,
     courses: FileMap<Courses>,
 }
@@ -159,7 +159,8 @@ impl SharedBook {
         let pages =
             book.all_pages().map(|page| (page.card.data.clone(), LoadState::ready(page.clone())));
         let glossary = (contents.glossary.clone(), LoadState::ready(book.glossary.clone()));
-        let bank = (contents.questions.clone(), LoadState::ready(book.bank.clone()));
+        let question_list =
+            (contents.questions.clone(), LoadState::ready(book.question_list.clone()));
 
         let answers = contents.chapters.iter().zip(&book.answers);
         let answers = answers.map(|(card, questions)| {
@@ -172,7 +173,7 @@ impl SharedBook {
             chapters: chapters.collect(),
             pages: pages.collect(),
             glossary: [glossary].into(),
-            bank: [bank].into(),
+            question_list: [question_list].into(),
             answers: answers.collect(),
             courses: [(contents.courses.clone(), LoadState::ready(book.courses.clone()))].into(),
         }
@@ -189,7 +190,7 @@ pub struct Library {
     chapters: FileCache<Chapter>,
     pages: FileCache<Page>,
     glossary: FileCache<Vec<GlossaryEntry>>,
-    bank: FileCache<QuestionBank>,
+    question_list: FileCache<QuestionList>,
     answers: FileCache<Vec<Arc<Question>>>,
     courses: FileCache<Courses>,
     cards: FileCache<Vec<Card>>,
@@ -208,7 +209,7 @@ impl Library {
             chapters: FileCache::empty(),
             pages: FileCache::empty(),
             glossary: FileCache::empty(),
-            bank: FileCache::empty(),
+            question_list: FileCache::empty(),
             answers: FileCache::empty(),
             courses: FileCache::empty(),
             cards: FileCache::empty(),
@@ -227,7 +228,7 @@ impl Library {
             chapters: FileCache::new(book.chapters.clone()),
             pages: FileCache::new(book.pages.clone()),
             glossary: FileCache::new(book.glossary.clone()),
-            bank: FileCache::new(book.bank.clone()),
+            question_list: FileCache::new(book.question_list.clone()),
             answers: FileCache::new(book.answers.clone()),
             courses: FileCache::new(book.courses.clone()),
             // No prerendered page includes these.
@@ -345,10 +346,10 @@ impl Library {
         get_or_load(self.glossary, &self.contents.glossary)
     }
 
-    /// Returns the question bank, fetching it if needed.
+    /// Returns the question list, fetching it if needed.
     #[must_use]
-    pub fn bank(&self) -> LoadState<QuestionBank> {
-        get_or_load(self.bank, &self.contents.questions)
+    pub fn question_list(&self) -> LoadState<QuestionList> {
+        get_or_load(self.question_list, &self.contents.questions)
     }
 
     /// Returns a question with its answer, fetching its chapter's answers if needed. The result is

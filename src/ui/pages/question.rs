@@ -5,19 +5,19 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
 
-use super::bank;
 use super::chapter::chapter_link;
 use super::head::page_title;
 use super::library::{Library, LoadState, PageContent, take_initial};
 use super::markup::HtmlBlock;
 use super::not_found::NotFoundPage;
+use super::question_list;
 use super::questions::level_label;
 use super::text;
 use hb_book::{Question, QuestionCard, QuestionKind};
 use hb_components::site::navigation::notify_when_ready;
 use hb_components::site::next_activity::{NextActivity, NextLink};
 
-/// A question and its entry in the question bank.
+/// A question and its entry in the question list.
 #[derive(Clone)]
 struct QuestionData {
     card: QuestionCard,
@@ -67,14 +67,14 @@ pub fn QuestionPage() -> impl IntoView {
     }
 }
 
-/// Looks up a question in the bank, then loads its answer.
+/// Looks up a question in the question list, then loads its answer.
 fn find(library: &Library, id: &str) -> Option<LoadState<QuestionData>> {
-    let bank = match library.bank() {
-        LoadState::Ready(bank) => bank,
+    let question_list = match library.question_list() {
+        LoadState::Ready(question_list) => question_list,
         LoadState::Loading => return Some(LoadState::Loading),
         LoadState::Failed(error) => return Some(LoadState::Failed(error)),
     };
-    let card = bank.questions.iter().find(|card| card.id == id)?;
+    let card = question_list.questions.iter().find(|card| card.id == id)?;
 
     Some(match library.question(&card.chapter, id)? {
         LoadState::Loading => LoadState::Loading,
@@ -110,7 +110,7 @@ fn QuestionView(data: Arc<QuestionData>) -> impl IntoView {
         .into_any(),
     };
 
-    let topic_url = bank::topic_url(&card.chapter);
+    let topic_url = question_list::topic_url(&card.chapter);
     let more_questions = NextActivity::new("Next", "More questions on this topic", &topic_url);
 
     view! {

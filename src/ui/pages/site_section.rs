@@ -1,6 +1,6 @@
 //! The sections that the header names, and the pages that belong to each.
 
-use crate::{bank, design, group, practice};
+use crate::{design, group, practice, question_list};
 
 /// A section of the site.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,7 +54,7 @@ impl SiteSection {
     pub const fn name(self) -> &'static str {
         match self {
             Self::Chapters => "Chapters",
-            Self::Questions => bank::TITLE,
+            Self::Questions => question_list::TITLE,
             Self::Labs => "Labs",
             Self::Designs => design::TITLE,
             Self::Coding => "Coding",
@@ -68,7 +68,7 @@ impl SiteSection {
     pub const fn url(self) -> &'static str {
         match self {
             Self::Chapters => "./#chapters",
-            Self::Questions => bank::URL,
+            Self::Questions => question_list::URL,
             Self::Labs => "labs/",
             Self::Designs => design::URL,
             Self::Coding => "code/",

@@ -8,13 +8,13 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-use crate::bank::BankPage;
 use crate::drill::DrillPage;
 use crate::flashcards::FlashcardsPage;
 use crate::group::GroupPage;
 use crate::interview::InterviewPage;
 use crate::library::LoadState;
 use crate::practice::{self, PlanPage, PracticePage};
+use crate::question_list::QuestionListPage;
 use crate::your_data::YourDataPage;
 use hb_components::site::navigation::Navigation;
 use hb_components::site::release::diagnose_failure;
@@ -30,7 +30,7 @@ pub enum StudyRoute {
     Plan,
     /// The question drill.
     Drill,
-    /// The question bank.
+    /// The question list.
     Questions,
     /// The flashcards.
     Flashcards,
@@ -77,7 +77,7 @@ fn render(route: StudyRoute) -> AnyView {
         StudyRoute::Practice => PracticePage().into_any(),
         StudyRoute::Plan => PlanPage().into_any(),
         StudyRoute::Drill => DrillPage().into_any(),
-        StudyRoute::Questions => BankPage().into_any(),
+        StudyRoute::Questions => QuestionListPage().into_any(),
         StudyRoute::Flashcards => FlashcardsPage().into_any(),
         StudyRoute::Interview => InterviewPage().into_any(),
         StudyRoute::Group => GroupPage().into_any(),

@@ -25,7 +25,7 @@ fn check_not_found_page(builder: SessionBuilder) {
                 .eval_strings("[...document.querySelectorAll('#pages a')].map(a => a.href)")
                 .await;
 
-            // Question pages are listed in the question bank instead.
+            // Question pages are listed in the question list instead.
             let is_listed = |page: &PageMeta| !page.path.starts_with("/question/");
             for page in site::pages().into_iter().filter(is_listed) {
                 let expected = session.url(&page.path);

@@ -21,7 +21,7 @@ async fn switch_user(session: &Session) {
 
 /// Returns the ID of a question from the sample chapter.
 fn question_id() -> &'static str {
-    let mut cards = site::book().bank.questions.iter();
+    let mut cards = site::book().question_list.questions.iter();
     &cards.find(|card| card.chapter == chapter_slug()).unwrap().id
 }
 

@@ -7,7 +7,7 @@ use crate::support::site;
 
 /// Waits until the page lists as many questions as satisfy `is_listed`.
 async fn wait_for_rows(session: &Session, is_listed: impl Fn(&&QuestionCard) -> bool) {
-    let count = site::book().bank.questions.iter().filter(is_listed).count();
+    let count = site::book().question_list.questions.iter().filter(is_listed).count();
     assert!(count > 0, "the test needs a filter that matches something");
     let has_rows = format!("document.querySelectorAll('.bank-question').length === {count}");
     session.wait_until("the matching questions are listed", &has_rows).await;

@@ -40,7 +40,7 @@ pub fn one_of_each() -> Vec<String> {
 }
 
 fn first_question() -> Option<String> {
-    let first = site::book().bank.questions.first();
+    let first = site::book().question_list.questions.first();
     first.map(|card| format!("/question/{}/", card.id))
 }
 

@@ -110,7 +110,7 @@ pub fn contents_file(part: &str) -> String {
 
 /// Returns every page of the book, but only the first question page, since they are all alike.
 pub fn pages() -> Vec<PageMeta> {
-    let questions = book().bank.questions.get(..1).unwrap_or_default();
+    let questions = book().question_list.questions.get(..1).unwrap_or_default();
     all_pages(&book().contents, &book().chapters, questions)
 }
 
@@ -121,7 +121,7 @@ pub fn is_local(url: &str) -> bool {
 
 /// Returns every generated page, including all question pages.
 pub fn every_page() -> Vec<PageMeta> {
-    all_pages(&book().contents, &book().chapters, &book().bank.questions)
+    all_pages(&book().contents, &book().chapters, &book().question_list.questions)
 }
 
 /// Returns the sample chapter, which has every kind of content: text, interactive figures, a lab

@@ -247,7 +247,7 @@ impl Sweeper<'_> {
             }
         }
 
-        // The question bank has every question collapsed. Questions are checked on their own pages
+        // The question list has every question collapsed. Questions are checked on their own pages
         // instead.
         if self.page != "/questions/" {
             self.session.expand_all("body").await;

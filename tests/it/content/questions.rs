@@ -1,13 +1,13 @@
-//! Tests for errors in question banks.
+//! Tests for errors in question files.
 
 use super::support::check;
 
-const BANK: &str = "questions/clocks.toml";
+const PATH: &str = "questions/clocks.toml";
 
-/// Replaces text in the question bank and asserts that the build reports the expected problems.
+/// Replaces text in the question file and asserts that the build reports the expected problems.
 #[track_caller]
 fn check_edit(from: &str, to: &str, expected: &[(&str, &str)]) {
-    check(&[(BANK, from, to)], expected);
+    check(&[(PATH, from, to)], expected);
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn rejects_unknown_concept() {
 #[test]
 fn requires_concepts() {
     check(
-        &[(BANK, "[\"clock-skew\"]", "[]"), (BANK, "[[question]]", "‸[[question]]")],
+        &[(PATH, "[\"clock-skew\"]", "[]"), (PATH, "[[question]]", "‸[[question]]")],
         &[(
             "the question has no concepts",
             "list at least one of the chapter's concepts in `concepts`",
@@ -45,11 +45,11 @@ fn requires_two_or_three_follow_ups() {
     check(
         &[
             (
-                BANK,
+                PATH,
                 "  { ask = \"And without a bound?\", answer = \"Then nobody can say.\" },\n",
                 "",
             ),
-            (BANK, "[[question]]", "‸[[question]]"),
+            (PATH, "[[question]]", "‸[[question]]"),
         ],
         &[("wrong number of follow-ups: 1", "write two or three, in increasing difficulty")],
     );
@@ -68,8 +68,8 @@ fn follow_up_requires_answer() {
 fn rejects_missing_key() {
     check(
         &[
-            (BANK, "mistakes = \"To call it a cache.\"\n", ""),
-            (BANK, "[[question]]", "‸[[question]]"),
+            (PATH, "mistakes = \"To call it a cache.\"\n", ""),
+            (PATH, "[[question]]", "‸[[question]]"),
         ],
         &[("`question` is missing `mistakes`", "add `mistakes = …`")],
     );
@@ -137,11 +137,11 @@ fn locates_errors_in_answer() {
 fn rejects_invalid_toml() {
     check(
         &[
-            (BANK, "level = \"senior\"", "level ‸\"senior\""),
+            (PATH, "level = \"senior\"", "level ‸\"senior\""),
             ("questions/words.toml", "\"cause\", ", "\"cause\"] # "),
         ],
         &[(
-            "the question bank is not valid TOML: key with no value, expected `=`",
+            "the question file is not valid TOML: key with no value, expected `=`",
             "use `key = value`, one per line, with strings in quotes",
         )],
     );
@@ -183,7 +183,7 @@ fn rejects_a_core_question_that_only_a_folded_section_teaches() {
     check(
         &[
             ("chapters/clocks.md", "### What it costs", "## Going deeper\n\n## What it costs"),
-            (BANK, "title = \"A missing comment\"", "core = true\nsection = '‸what-it-costs'"),
+            (PATH, "title = \"A missing comment\"", "core = true\nsection = '‸what-it-costs'"),
         ],
         &[(
             "a core question must be taught in the main text",

@@ -93,8 +93,8 @@ pub(super) struct ContentIndex<'a> {
     pub(super) worked_designs: BTreeMap<&'a str, &'a SourceFile>,
     /// The simulations files, by worked design. The prerenderer parses these too.
     pub(super) simulations: BTreeMap<&'a str, &'a SourceFile>,
-    /// The question banks, by chapter.
-    pub(super) question_banks: BTreeMap<&'a str, &'a SourceFile>,
+    /// The question files, by chapter.
+    pub(super) questions: BTreeMap<&'a str, &'a SourceFile>,
     /// The formula lists, by chapter.
     pub(super) formulas: BTreeMap<&'a str, &'a SourceFile>,
 }
@@ -169,7 +169,7 @@ impl<'a> ContentIndex<'a> {
             ("tasks", Some((lab, "toml"))) => insert(&mut self.tasks, lab, file),
             ("drills", Some((lab, "toml"))) => insert(&mut self.drills, lab, file),
             ("courses", Some((id, "toml"))) => insert(&mut self.courses, id, file),
-            ("questions", Some((slug, "toml"))) => insert(&mut self.question_banks, slug, file),
+            ("questions", Some((slug, "toml"))) => insert(&mut self.questions, slug, file),
             ("formulas", Some((slug, "toml"))) => insert(&mut self.formulas, slug, file),
             ("figures", Some((_, "svg" | "toml"))) => insert(&mut self.figures, name, file),
             ("listings", Some((_, "py"))) => insert(&mut self.listings, name, file),
@@ -236,7 +236,7 @@ impl<'a> ContentIndex<'a> {
             }
         }
 
-        for (kind, names) in [("questions", &self.question_banks), ("formulas", &self.formulas)] {
+        for (kind, names) in [("questions", &self.questions), ("formulas", &self.formulas)] {
             for (name, file) in names {
                 if !self.chapters.contains_key(name) {
                     let message = format!("there is no chapter `{name}` for these {kind}");

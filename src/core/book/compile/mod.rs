@@ -55,7 +55,7 @@ pub use worked_design::{Difficulty, WorkedDesign};
 
 use super::{
     Chapter, ChapterCard, Contents, Courses, Curriculum, GlossaryEntry, Markup, MockInterview,
-    Page, Prerequisite, Question, QuestionBank, QuestionCard, Segment, Source,
+    Page, Prerequisite, Question, QuestionCard, QuestionList, Segment, Source,
 };
 use crate::reading_time::{self, MINUTES_PER_EXERCISE, WORDS_PER_MINUTE};
 use context::BuildContext;
@@ -110,7 +110,7 @@ pub struct Book {
     /// The study groups' courses.
     pub courses: Courses,
     /// The questions of all chapters.
-    pub bank: QuestionBank,
+    pub question_list: QuestionList,
     /// Each chapter's questions with their scenes drawn. Filled in by the prerenderer.
     pub answers: Vec<Vec<Question>>,
 }
@@ -154,9 +154,9 @@ fn build_book(
     let mut records = Vec::new();
     let mut formulas = Vec::new();
     for draft in &drafts {
-        let bank = content.question_banks.get(draft.slug).copied();
+        let question_file = content.questions.get(draft.slug).copied();
         let formula_file = content.formulas.get(draft.slug).copied();
-        let rendered = render_chapter(&ctx, draft, bank, formula_file);
+        let rendered = render_chapter(&ctx, draft, question_file, formula_file);
         chapters.push(rendered.chapter);
         formulas.extend(rendered.formulas);
         records.push(rendered.record);
@@ -202,7 +202,7 @@ fn build_book(
     contents.pages = pages.iter().map(|page| page.card.clone()).collect();
     let drills =
         content.drills.iter().flat_map(|(lab, file)| drills::parse(lab, file, catalog, problems));
-    let bank = question_bank(&chapters, &glossary);
+    let question_list = question_list(&chapters, &glossary);
     Book {
         contents,
         chapters,
@@ -213,7 +213,7 @@ fn build_book(
         task_files: texts(&content.tasks),
         drills: drills.collect(),
         courses,
-        bank,
+        question_list,
         ..Book::default()
     }
 }
@@ -224,7 +224,7 @@ fn texts(files: &BTreeMap<&str, &SourceFile>) -> BTreeMap<String, String> {
 }
 
 /// Collects the questions of all chapters and the terms they cover.
-fn question_bank(chapters: &[Chapter], glossary: &[GlossaryEntry]) -> QuestionBank {
+fn question_list(chapters: &[Chapter], glossary: &[GlossaryEntry]) -> QuestionList {
     let questions: Vec<QuestionCard> = chapters.iter().flat_map(question_cards).collect();
 
     let has_question = |entry: &&GlossaryEntry| {
@@ -232,10 +232,10 @@ fn question_bank(chapters: &[Chapter], glossary: &[GlossaryEntry]) -> QuestionBa
     };
     let terms = glossary.iter().filter(has_question);
     let terms = terms.map(|entry| (entry.id.clone(), html::capitalize(&entry.term)));
-    QuestionBank { terms: terms.collect(), questions }
+    QuestionList { terms: terms.collect(), questions }
 }
 
-/// Returns the question bank entries for a chapter's questions.
+/// Returns the question list entries for a chapter's questions.
 fn question_cards(chapter: &Chapter) -> Vec<QuestionCard> {
     let card = |question: &Question| QuestionCard {
         id: question.id.clone(),
@@ -258,11 +258,11 @@ struct RenderedChapter<'a> {
     record: ChapterRecord<'a>,
 }
 
-/// Renders a chapter with its question bank and its formulas.
+/// Renders a chapter with its questions and its formulas.
 fn render_chapter<'a>(
     ctx: &'a BuildContext<'a>,
     draft: &Draft<'a>,
-    bank: Option<&'a SourceFile>,
+    question_file: Option<&'a SourceFile>,
     formula_file: Option<&'a SourceFile>,
 ) -> RenderedChapter<'a> {
     let front = &draft.front;
@@ -274,7 +274,7 @@ fn render_chapter<'a>(
     // The questions and formulas refer to the text's figures and citations, so the text is first.
     let insight = writer.inline_or_empty(front.insight.clone());
     let segments = writer.chapter(&draft.body);
-    let questions = bank.map(|bank| questions::parse(&mut writer, bank));
+    let questions = question_file.map(|file| questions::parse(&mut writer, file));
     let questions = questions.unwrap_or_default();
     let formulas = formula_file.map(|formula_file| formulas::parse(&mut writer, formula_file));
 

@@ -1,4 +1,4 @@
-//! Parses a chapter's question bank.
+//! Parses a chapter's question file.
 
 use super::{
     record::Link,
@@ -17,16 +17,16 @@ const FOLLOW_UP_COUNT: RangeInclusive<usize> = 2..=3;
 const LEVELS: [(&str, Level); 3] =
     [("mid", Level::Mid), ("senior", Level::Senior), ("staff", Level::Staff)];
 
-/// Parses the current chapter's question bank.
+/// Parses the current chapter's question file.
 pub(super) fn parse<'a>(writer: &mut Writer<'a>, file: &'a SourceFile) -> Vec<Question> {
     let problems = writer.ctx.problems;
     let text = SourceText::from_file(file);
-    let Some(document) = TomlDocument::parse(&text, "the question bank", problems) else {
+    let Some(document) = TomlDocument::parse(&text, "the question file", problems) else {
         writer.record.is_complete = false;
         return Vec::new();
     };
 
-    let mut table = document.table("the question bank", text.start());
+    let mut table = document.table("the question file", text.start());
     let tables = table.tables("question", problems);
     table.finish(problems);
 

@@ -4,12 +4,12 @@ use super::source_text::Location;
 use crate::GlossaryEntry;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The definitions and references found in a chapter and its question bank.
+/// The definitions and references found in a chapter and its question file.
 #[derive(Debug)]
 pub(super) struct ChapterRecord<'a> {
     /// The chapter's slug.
     pub(super) slug: &'a str,
-    /// Whether the text and question bank could be parsed. If not, checks ignore missing entries.
+    /// Whether the text and question file could be parsed. If not, checks ignore missing entries.
     pub(super) is_complete: bool,
     /// All anchors on the page.
     pub(super) anchors: BTreeMap<String, Location<'a>>,

@@ -6,7 +6,7 @@
 // Features that plain Markdown lacks are simplified, favoring the other generators where there is a
 // choice. Labs and listings are omitted, so those pages load no lab code. Quizzes and predictions
 // become TOML code blocks, exercises and solutions become text, formulas stay as TeX, citations become
-// `[key]`, and links to definitions and runs become plain text. The question bank and source list are
+// `[key]`, and links to definitions and runs become plain text. The question list and source list are
 // omitted. mdBook's *run* button for Rust is disabled because it contacts another host.
 import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

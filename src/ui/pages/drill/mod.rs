@@ -137,13 +137,14 @@ pub fn DrillPage() -> impl IntoView {
     };
     let topics = topic_menu(&library, chapter);
 
-    let bank = Memo::new(move |_| request.read().is_some().then(|| library.bank()));
+    let question_list =
+        Memo::new(move |_| request.read().is_some().then(|| library.question_list()));
     let session = move || {
         let asked = request.get()?;
-        Some(bank.get()?.view(|bank| {
+        Some(question_list.get()?.view(|question_list| {
             let matches =
                 |card: &QuestionCard| study_store::with_untracked(|doc| asked.matches(card, doc));
-            Session::new(bank, matches, asked.minutes)
+            Session::new(question_list, matches, asked.minutes)
                 .take(asked.count)
                 .view(move || request.set(None))
         }))
@@ -156,7 +157,7 @@ pub fn DrillPage() -> impl IntoView {
             <p class="wasm-fallback">
                 "The drill requires JavaScript and WebAssembly. \
                  Without them, pick any question from the "
-                <a href=super::bank::URL>"list of questions"</a>
+                <a href=super::question_list::URL>"list of questions"</a>
                 ", answer out loud, and expand it to check."
             </p>
             {session}

@@ -2,13 +2,13 @@
 
 use crate::layout::chapter_url;
 use crate::questions::question_url;
-use hb_book::QuestionBank;
+use hb_book::QuestionList;
 use hb_study::Grade;
 
 /// The reader's answer to one question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AnswerRecord {
-    /// The question's index in the bank.
+    /// The question's index in the question list.
     pub question: usize,
     /// The reader's self-assigned grade.
     pub grade: Grade,
@@ -53,17 +53,17 @@ pub fn format_duration(seconds: u64) -> String {
 }
 
 /// Returns the chapters and terms for the questions that weren't answered correctly.
-pub fn reading_list(records: &[AnswerRecord], bank: &QuestionBank) -> Vec<ReadingItem> {
+pub fn reading_list(records: &[AnswerRecord], question_list: &QuestionList) -> Vec<ReadingItem> {
     let mut chapters: Vec<ReadingItem> = Vec::new();
     let weak = records.iter().filter(|record| record.grade != Grade::Known);
-    for card in weak.filter_map(|record| bank.questions.get(record.question)) {
+    for card in weak.filter_map(|record| question_list.questions.get(record.question)) {
         // A chapter that is already listed moves to the end.
         let mut item = match chapters.iter().position(|item| item.chapter == card.chapter) {
             Some(index) => chapters.remove(index),
             None => ReadingItem { chapter: card.chapter.clone(), terms: Vec::new() },
         };
 
-        for (concept, name) in &bank.terms {
+        for (concept, name) in &question_list.terms {
             let url = format!("glossary/#{concept}");
             let is_listed = item.terms.iter().any(|term| term.url == url);
             if card.concepts.contains(concept) && !is_listed {
@@ -79,12 +79,12 @@ pub fn reading_list(records: &[AnswerRecord], bank: &QuestionBank) -> Vec<Readin
 pub fn to_markdown(
     heading: &str,
     records: &[AnswerRecord],
-    bank: &QuestionBank,
+    question_list: &QuestionList,
     site: &str,
 ) -> String {
     let mut text = format!("# {heading}\n\n");
     for record in records {
-        let Some(card) = bank.questions.get(record.question) else {
+        let Some(card) = question_list.questions.get(record.question) else {
             continue;
         };
         let grade = grade_label(record.grade);
@@ -97,7 +97,7 @@ pub fn to_markdown(
         }
     }
 
-    let reading = reading_list(records, bank);
+    let reading = reading_list(records, question_list);
     if !reading.is_empty() {
         text += "\n## What to reread\n\n";
     }
@@ -113,7 +113,7 @@ mod tests {
     use super::*;
     use hb_book::{Level, QuestionCard};
 
-    fn bank() -> QuestionBank {
+    fn question_list() -> QuestionList {
         let card = |id: &str, concept: &str| QuestionCard {
             id: id.to_owned(),
             title: format!("What of {id}?"),
@@ -123,7 +123,7 @@ mod tests {
             ..QuestionCard::default()
         };
         let term = |id: &str| (id.to_owned(), id.to_uppercase());
-        QuestionBank {
+        QuestionList {
             questions: vec![card("a", "pbs"), card("b", "lag"), card("c", "pbs")],
             terms: ["lag", "pbs", "quorum"].map(term).to_vec(),
         }
@@ -137,7 +137,7 @@ mod tests {
     fn reading_list_has_weak_terms_once() {
         let records = [record(0, Grade::Missed), record(1, Grade::Known), record(2, Grade::Hard)];
 
-        let reading = reading_list(&records, &bank());
+        let reading = reading_list(&records, &question_list());
 
         assert_eq!(reading.len(), 1);
         let terms: Vec<_> = reading[0].terms.iter().map(|term| term.name.as_str()).collect();
@@ -146,7 +146,12 @@ mod tests {
 
     #[test]
     fn markdown_has_answers_and_absolute_urls() {
-        let text = to_markdown("Practice", &[record(0, Grade::Missed)], &bank(), "https://a.org/");
+        let text = to_markdown(
+            "Practice",
+            &[record(0, Grade::Missed)],
+            &question_list(),
+            "https://a.org/",
+        );
 
         let prefix =
             "# Practice\n\n- What of a? (missed, 4:05)\n  https://a.org/question/a/\n  > first\n";

@@ -15,8 +15,8 @@ enum Familiarity {
     Known,
 }
 
-/// Takes questions with their indices in the bank, and returns the indices in the order to ask
-/// them.
+/// Takes questions with their indices in the question list, and returns the indices in the order to
+/// ask them.
 ///
 /// New questions come first and those last answered correctly come last. Each of those groups
 /// starts with its core questions, and no chapter gets a second question until every chapter has
@@ -70,8 +70,8 @@ mod tests {
             kind: if number % 6 == 5 { QuestionKind::Core } else { QuestionKind::Scenario },
             ..QuestionCard::default()
         };
-        let bank: Vec<_> = (0..12).map(card).collect();
-        question_order(&bank.iter().enumerate().collect::<Vec<_>>(), doc, seed)
+        let question_list: Vec<_> = (0..12).map(card).collect();
+        question_order(&question_list.iter().enumerate().collect::<Vec<_>>(), doc, seed)
     }
 
     #[test]

@@ -12,7 +12,7 @@ use super::{question, selection};
 use crate::chapter::chapter_link;
 use crate::questions::{card_key, question_url, record_grade, undo_answer};
 use crate::{flashcards, practice};
-use hb_book::{QuestionBank, QuestionCard};
+use hb_book::{QuestionCard, QuestionList};
 use hb_components::dom::browser;
 use hb_components::site::next_activity::NextLink;
 use hb_components::site::{clock, study_store};
@@ -21,8 +21,8 @@ use hb_study::{Grade, pluralize};
 /// The state of a drill.
 #[derive(Clone, Copy, Debug)]
 pub struct Session {
-    bank: StoredValue<Arc<QuestionBank>>,
-    /// The indices into the bank of the questions to ask, in order.
+    question_list: StoredValue<Arc<QuestionList>>,
+    /// The indices into the question list of the questions to ask, in order.
     order: StoredValue<Vec<usize>>,
     /// The time limit, if there is one.
     minutes: Option<u16>,
@@ -36,12 +36,12 @@ impl Session {
     /// Chooses the questions. With `minutes`, it ends once the reader has spent that long
     /// answering.
     pub fn new(
-        bank: Arc<QuestionBank>,
+        question_list: Arc<QuestionList>,
         matches: impl Fn(&QuestionCard) -> bool,
         minutes: Option<u16>,
     ) -> Self {
         let matching: Vec<_> =
-            bank.questions.iter().enumerate().filter(|(_, card)| matches(card)).collect();
+            question_list.questions.iter().enumerate().filter(|(_, card)| matches(card)).collect();
 
         // The order holds for a day, so that a reload returns to the same question.
         let day = clock::local_time_untracked().today();
@@ -51,7 +51,7 @@ impl Session {
 
         Self {
             order: StoredValue::new(order),
-            bank: StoredValue::new(bank),
+            question_list: StoredValue::new(question_list),
             minutes,
             records: RwSignal::default(),
             seconds: RwSignal::new(0),
@@ -142,7 +142,7 @@ impl Session {
     fn undo_button(self) -> impl IntoView {
         let undo = move |_| {
             let Some(record) = self.records.write().pop() else { return };
-            if let Some(card) = self.bank.read_value().questions.get(record.question) {
+            if let Some(card) = self.question_list.read_value().questions.get(record.question) {
                 undo_answer(&card_key(&card.id));
             }
             if self.is_finished.get_untracked() {
@@ -161,7 +161,7 @@ impl Session {
     /// Renders the question at this position in the order, and starts its clock.
     fn question(self, number: usize) -> Option<AnyView> {
         let index = *self.order.read_value().get(number)?;
-        let card = self.bank.read_value().questions.get(index)?.clone();
+        let card = self.question_list.read_value().questions.get(index)?.clone();
         let id = card.id.clone();
         let started_at = clock::now();
         let is_revealed = RwSignal::new(false);
@@ -190,7 +190,7 @@ impl Session {
     fn results(self, close: Callback<()>) -> AnyView {
         Effect::new(|_| browser::focus_selector(".drill-results h2"));
         let records = self.records.get_untracked();
-        let bank = self.bank.get_value();
+        let question_list = self.question_list.get_value();
 
         let correct = records.iter().filter(|record| record.grade == Grade::Known).count();
         let time = format_duration(records.iter().map(|record| record.seconds).sum());
@@ -199,8 +199,9 @@ impl Session {
             pluralize(records.len(), "question")
         );
 
-        let items = records.iter().map(|record| record_item(record, &bank)).collect_view();
-        let reading: Vec<_> = reading_list(&records, &bank).into_iter().map(reading_item).collect();
+        let items = records.iter().map(|record| record_item(record, &question_list)).collect_view();
+        let reading: Vec<_> =
+            reading_list(&records, &question_list).into_iter().map(reading_item).collect();
         let reading = (!reading.is_empty()).then(|| {
             view! {
                 <h3>"What to reread"</h3>
@@ -212,7 +213,7 @@ impl Session {
         let title = heading.clone();
         let save = move |_| {
             let site = browser::site_url().unwrap_or_default();
-            status.set(download(&to_markdown(&title, &records, &bank, &site)));
+            status.set(download(&to_markdown(&title, &records, &question_list, &site)));
         };
 
         view! {
@@ -266,8 +267,8 @@ fn reading_item(ReadingItem { chapter, terms }: ReadingItem) -> impl IntoView {
 }
 
 /// Renders a question that was answered, with its grade, its time, and what the reader wrote.
-fn record_item(record: &AnswerRecord, bank: &QuestionBank) -> impl IntoView + use<> {
-    let card = bank.questions.get(record.question)?;
+fn record_item(record: &AnswerRecord, question_list: &QuestionList) -> impl IntoView + use<> {
+    let card = question_list.questions.get(record.question)?;
     let grade = grade_label(record.grade);
     let time = format_duration(record.seconds);
     let notes = (!record.notes.trim().is_empty())

@@ -87,7 +87,7 @@ pub fn FlashcardsPage() -> impl IntoView {
             <p class="wasm-fallback">
                 "Tracking your reading and scheduling flashcards requires JavaScript and "
                 "WebAssembly. Without them, practice with the "
-                <a href=super::bank::URL>"list of questions"</a>"."
+                <a href=super::question_list::URL>"list of questions"</a>"."
             </p>
             <div class="needs-wasm">{content}</div>
         </div>

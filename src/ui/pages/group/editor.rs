@@ -178,13 +178,15 @@ fn QuestionPicker(meeting: RwSignal<Meeting>) -> impl IntoView {
     let library = expect_context::<Library>();
     let chapters = Memo::new(move |_| meeting.read().chapters.clone());
     // Fetched on demand, and never during SSR.
-    let bank = Memo::new(move |_| chapters.with(|slugs| !slugs.is_empty()).then(|| library.bank()));
+    let question_list = Memo::new(move |_| {
+        chapters.with(|slugs| !slugs.is_empty()).then(|| library.question_list())
+    });
 
     let heading = move || section_heading("Answer", meeting.read().questions.len(), "question");
-    let checkboxes = move || match bank.get() {
+    let checkboxes = move || match question_list.get() {
         None => view! { <p class="muted">"Choose chapters first."</p> }.into_any(),
-        Some(LoadState::Ready(bank)) => {
-            let cards = bank.questions.iter();
+        Some(LoadState::Ready(question_list)) => {
+            let cards = question_list.questions.iter();
             let matching =
                 cards.filter(|card| chapters.with(|slugs| slugs.contains(&card.chapter)));
             matching.map(|card| question_checkbox(card, meeting)).collect_view().into_any()

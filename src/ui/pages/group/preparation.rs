@@ -151,8 +151,10 @@ fn question_row(activity: &Activity) -> AnyView {
     let library = expect_context::<Library>();
     let activity = activity.clone();
     let id = activity.assignment.id.clone();
-    let card = Memo::new(move |_| match library.bank() {
-        LoadState::Ready(bank) => bank.questions.iter().find(|card| card.id == id).cloned(),
+    let card = Memo::new(move |_| match library.question_list() {
+        LoadState::Ready(question_list) => {
+            question_list.questions.iter().find(|card| card.id == id).cloned()
+        }
         _ => None,
     });
 

@@ -416,14 +416,16 @@ fn grade_summary(question: &str, participants: &[Participant]) -> String {
     if parts.is_empty() { "all correct".to_owned() } else { parts.join(", ") }
 }
 
-/// Renders a question in full, or its ID until the question bank loads.
+/// Renders a question in full, or its ID until the question list loads.
 fn question_prompt(id: &str) -> AnyView {
     let library = expect_context::<Library>();
     let id = id.to_owned();
 
     let prompt = move || {
-        let card = match library.bank() {
-            LoadState::Ready(bank) => bank.questions.iter().find(|card| card.id == id).cloned(),
+        let card = match library.question_list() {
+            LoadState::Ready(question_list) => {
+                question_list.questions.iter().find(|card| card.id == id).cloned()
+            }
             _ => None,
         };
         card.map_or_else(

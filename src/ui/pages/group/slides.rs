@@ -217,8 +217,8 @@ fn interview_question(id: &str, side: Side) -> AnyView {
     let id = id.to_owned();
 
     let content = move || {
-        library.bank().view(|bank| {
-            let card = bank.questions.iter().find(|card| card.id == id);
+        library.question_list().view(|question_list| {
+            let card = question_list.questions.iter().find(|card| card.id == id);
             let Some(question) = card.and_then(|card| library.question(&card.chapter, &id)) else {
                 return paragraph(&describe_missing("question", &id));
             };

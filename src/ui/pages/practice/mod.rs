@@ -15,7 +15,7 @@ use self::plan::Plan;
 use crate::head::page_title;
 use crate::library::{Library, LoadState};
 use crate::questions::level_label;
-use crate::{bank, drill, flashcards, form, group, interview};
+use crate::{drill, flashcards, form, group, interview, question_list};
 use hb_book::Curriculum;
 use hb_components::site::backup::BackupAdvice;
 use hb_components::site::navigation::notify_when_ready;
@@ -58,8 +58,8 @@ const TOOLS: [Tool; 6] = [
         description: "Five minutes a day on what you’ve read and missed.",
     },
     Tool {
-        url: bank::URL,
-        name: bank::TITLE,
+        url: question_list::URL,
+        name: question_list::TITLE,
         description: "What interviewers ask, with one-minute answers.",
     },
     Tool {

@@ -17,9 +17,10 @@ const ALL_TOPICS: &str = "All topics";
 /// Renders the list of topics beside the questions. A narrow screen has a menu in the toolbar
 /// instead.
 pub(super) fn topics(selection: Selection) -> AnyView {
-    let Selection { bank, filter, .. } = selection;
-    let in_any_topic =
-        Memo::new(move |_| matching(&bank.read_value(), &Filter { topic: None, ..filter.get() }));
+    let Selection { question_list, filter, .. } = selection;
+    let in_any_topic = Memo::new(move |_| {
+        matching(&question_list.read_value(), &Filter { topic: None, ..filter.get() })
+    });
 
     let item = move |topic: Option<String>, title: String| {
         let topic = StoredValue::new(topic);
@@ -98,7 +99,7 @@ pub(super) fn toolbar(selection: Selection, is_practicing: RwSignal<bool>) -> An
 
 /// Renders the button that switches to a list, with the number of matches in that list.
 fn list_button(
-    Selection { bank, filter, .. }: Selection,
+    Selection { question_list, filter, .. }: Selection,
     edit: Callback<Filter>,
     list: List,
     label: &'static str,
@@ -112,7 +113,7 @@ fn list_button(
         >
             {label}
             " "
-            <span>{move || matching(&bank.read_value(), &switched()).len()}</span>
+            <span>{move || matching(&question_list.read_value(), &switched()).len()}</span>
         </button>
     }
 }

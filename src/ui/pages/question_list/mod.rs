@@ -16,7 +16,7 @@ use self::filter::{Filter, List};
 use super::drill::Session;
 use super::head::page_title;
 use super::library::{Library, LoadState, PageContent};
-use hb_book::{QuestionBank, QuestionCard};
+use hb_book::{QuestionCard, QuestionList};
 use hb_components::site::navigation::notify_when_ready;
 use hb_components::site::study_store;
 
@@ -43,38 +43,41 @@ pub fn scenarios_url(chapter: &str) -> String {
 
 /// The page at `/questions/`.
 #[component]
-pub fn BankPage() -> impl IntoView {
+pub fn QuestionListPage() -> impl IntoView {
     let library = expect_context::<Library>();
     let embedded = library.take_embedded(|content| match content {
-        PageContent::Questions(bank) => Some(Arc::new(bank.clone())),
+        PageContent::Questions(question_list) => Some(Arc::new(question_list.clone())),
         _ => None,
     });
-    let bank =
-        Memo::new(move |_| embedded.clone().map_or_else(|| library.bank(), LoadState::Ready));
-    notify_when_ready(move || matches!(bank.get(), LoadState::Ready(_)).then(|| page_title(TITLE)));
+    let question_list = Memo::new(move |_| {
+        embedded.clone().map_or_else(|| library.question_list(), LoadState::Ready)
+    });
+    notify_when_ready(move || {
+        matches!(question_list.get(), LoadState::Ready(_)).then(|| page_title(TITLE))
+    });
 
     view! {
         <div class="page wide-page bank">
             <h1 tabindex="-1">{TITLE}</h1>
-            {move || bank.get().view(|bank| Selection::new(bank).view())}
+            {move || question_list.get().view(|question_list| Selection::new(question_list).view())}
         </div>
     }
 }
 
-/// The bank, and the part of it that the reader has selected.
+/// The question list, and the part of it that the reader has selected.
 #[derive(Clone, Copy)]
 struct Selection {
-    bank: StoredValue<Arc<QuestionBank>>,
+    question_list: StoredValue<Arc<QuestionList>>,
     filter: RwSignal<Filter>,
     /// The questions that match the filter, in book order.
     matches: Memo<Vec<QuestionCard>>,
 }
 
 impl Selection {
-    fn new(bank: Arc<QuestionBank>) -> Self {
-        let bank = StoredValue::new(bank);
+    fn new(question_list: Arc<QuestionList>) -> Self {
+        let question_list = StoredValue::new(question_list);
         let filter = RwSignal::new(Filter::default());
-        let matches = Memo::new(move |_| matching(&bank.read_value(), &filter.read()));
+        let matches = Memo::new(move |_| matching(&question_list.read_value(), &filter.read()));
 
         let library = expect_context::<Library>();
         let query = use_query_map();
@@ -84,7 +87,7 @@ impl Selection {
             filter.set(Filter::from_query(&query.read(), |slug| library.card(slug).is_some()));
         });
 
-        Self { bank, filter, matches }
+        Self { question_list, filter, matches }
     }
 
     /// Returns a function that changes the filter, and then the URL.
@@ -107,11 +110,11 @@ impl Selection {
         let library = expect_context::<Library>();
         let is_practicing = RwSignal::new(false);
         let drill = move || {
-            // The bank that is embedded in the page lacks the text of its questions.
-            let bank = is_practicing.get().then(|| library.bank())?;
-            Some(bank.view(|bank| {
+            // The question list that is embedded in the page lacks the text of its questions.
+            let question_list = is_practicing.get().then(|| library.question_list())?;
+            Some(question_list.view(|question_list| {
                 let filter = self.filter.get_untracked();
-                let session = Session::new(bank, |card| filter.matches(card), None);
+                let session = Session::new(question_list, |card| filter.matches(card), None);
                 session.view(move || is_practicing.set(false))
             }))
         };
@@ -127,6 +130,6 @@ impl Selection {
     }
 }
 
-fn matching(bank: &QuestionBank, filter: &Filter) -> Vec<QuestionCard> {
-    bank.questions.iter().filter(|card| filter.matches(card)).cloned().collect()
+fn matching(question_list: &QuestionList, filter: &Filter) -> Vec<QuestionCard> {
+    question_list.questions.iter().filter(|card| filter.matches(card)).cloned().collect()
 }
