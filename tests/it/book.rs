@@ -187,7 +187,7 @@ fn html(segment: &Segment) -> Option<&str> {
 #[test]
 fn flashcards_are_complete_and_link_to_sections() {
     let book = book();
-    let runs = &book.drills;
+    let runs = &book.lab_flashcards;
     let mut cards = book::cards(&book);
     let names: std::collections::BTreeSet<_> = cards.iter().map(|card| &card.name).collect();
     assert_eq!(names.len(), cards.len(), "duplicate card names");

@@ -1,4 +1,4 @@
-//! Builds the flashcards from definitions, quizzes, interview questions, and lab drills, and
+//! Builds the flashcards from definitions, quizzes, interview questions, and lab flashcards, and
 //! assigns each to its section. Native only.
 
 use std::collections::BTreeMap;
@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use super::compile::{Book, WorkedDesign};
 use super::html;
 use super::{
-    Assessed, Card, CardFace, Chapter, DrillTemplate, FollowUp, GlossaryEntry, Heading,
+    Assessed, Card, CardFace, Chapter, FollowUp, GlossaryEntry, Heading, LabFlashcardTemplate,
     METHOD_CHAPTER, Markup, Segment,
 };
 
@@ -18,15 +18,15 @@ const LEVEL_QUESTIONS: [&str; 3] = [
 ];
 
 /// Returns all cards in book order. Within a section, interview questions follow definitions and
-/// quizzes. Each drill is assigned to the first chapter that links to its lab.
+/// quizzes. Each lab flashcard is assigned to the first chapter that links to its lab.
 #[must_use]
 pub fn cards(book: &Book) -> Vec<Card> {
     let mut cards = Vec::new();
-    let mut unassigned_drills: Vec<&DrillTemplate> = book.drills.iter().collect();
+    let mut unassigned_cards: Vec<&LabFlashcardTemplate> = book.lab_flashcards.iter().collect();
 
     for chapter in &book.chapters {
         let mut deck = ChapterDeck::new(chapter, &book.glossary);
-        deck.add_segments(&mut unassigned_drills);
+        deck.add_segments(&mut unassigned_cards);
         deck.add_questions();
         cards.extend(deck.into_cards());
     }
@@ -100,9 +100,9 @@ impl<'a> ChapterDeck<'a> {
         }
     }
 
-    /// Adds the chapter's definitions and quizzes, and takes the drills for the labs that it links
-    /// to out of `unassigned_drills`.
-    fn add_segments(&mut self, unassigned_drills: &mut Vec<&DrillTemplate>) {
+    /// Adds the chapter's definitions and quizzes, and takes the cards for the labs that it links
+    /// to out of `unassigned_lab flashcards`.
+    fn add_segments(&mut self, unassigned_cards: &mut Vec<&LabFlashcardTemplate>) {
         let chapter = self.chapter;
         let mut section = 0;
 
@@ -122,10 +122,10 @@ impl<'a> ChapterDeck<'a> {
                     self.add(section, name, &quiz.id, CardFace::Quiz(quiz.clone()));
                 }
                 Segment::Lab(block) => {
-                    for drill in unassigned_drills.extract_if(.., |drill| drill.lab == block.lab) {
-                        let name = format!("run/{}/{}", drill.lab, drill.id);
-                        let anchor = format!("lab-{}", drill.lab);
-                        self.add(section, name, &anchor, CardFace::Run(drill.clone()));
+                    for card in unassigned_cards.extract_if(.., |card| card.lab == block.lab) {
+                        let name = format!("run/{}/{}", card.lab, card.id);
+                        let anchor = format!("lab-{}", card.lab);
+                        self.add(section, name, &anchor, CardFace::Run(card.clone()));
                     }
                 }
                 _ => {}

@@ -45,12 +45,12 @@
 mod compile;
 mod course;
 mod curriculum;
-mod drill;
 mod estimate;
 #[cfg(not(target_arch = "wasm32"))]
 mod flashcards;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod html;
+mod lab_flashcard;
 #[cfg(not(target_arch = "wasm32"))]
 mod link_notes;
 mod model;
@@ -69,10 +69,10 @@ pub use curriculum::{
     Assessed, Curriculum, DesignProblem, ExerciseCard, Interview, LessonCard, METHOD_CHAPTER,
     MockInterview, RubricPoint, ScriptQuestion, Topic,
 };
-pub use drill::{Answer, DrillInstance, DrillTemplate, VariableTable};
 pub use estimate::{Estimate, EstimateError, Measure, Unit, Verdict};
 #[cfg(not(target_arch = "wasm32"))]
 pub use flashcards::cards;
+pub use lab_flashcard::{Answer, LabFlashcard, LabFlashcardTemplate, VariableTable};
 #[cfg(not(target_arch = "wasm32"))]
 pub use link_notes::add_link_notes;
 pub use model::{

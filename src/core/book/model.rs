@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::DrillTemplate;
+use super::LabFlashcardTemplate;
 
 /// The table of contents. It is small enough to embed in every page.
 #[derive(Serialize, Deserialize, Clone, Debug, Default, PartialEq)]
@@ -576,8 +576,8 @@ pub enum CardFace {
         /// A short answer suitable for saying aloud (block).
         short: Markup,
     },
-    /// A drill that asks for the outcome of a run, which varies each time.
-    Run(DrillTemplate),
+    /// A lab flashcard that asks for the outcome of a run, which varies each time.
+    Run(LabFlashcardTemplate),
 }
 
 /// The index of all interview questions.

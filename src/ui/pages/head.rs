@@ -110,7 +110,7 @@ fn fixed_pages(contents: &Contents) -> Vec<PageMeta> {
         ),
         page(
             "/drill/",
-            page_title(super::drill::TITLE),
+            page_title(super::question_drill::TITLE),
             "Rapid interview questions, one at a time, with follow-ups, the answer, common \
              mistakes, and what to read next.",
         ),

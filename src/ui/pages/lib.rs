@@ -11,8 +11,8 @@
 //!   comes from `src/apps/prerender/hub.rs`.
 //! - `practice/` has the study plan, which `practice/plan.rs` derives each day from the goal and
 //!   what has been done.
-//! - `interview/` is the mock design interview, `drill/` asks rapid questions, `question_list/`
-//!   lists them, and `flashcards/` has the flashcards.
+//! - `interview/` is the mock design interview, `question_drill/` asks rapid questions,
+//!   `question_list/` lists them, and `flashcards/` has the flashcards.
 //! - `group/` shows, edits, and presents a study group's meetings.
 //!
 //! Every activity ends with a `NextLink` (`src/ui/components/site/next_activity.rs`), which leads
@@ -42,7 +42,6 @@ pub mod calendar;
 pub mod chapter;
 mod copy_math;
 pub mod design;
-pub mod drill;
 pub mod flashcards;
 mod form;
 pub mod glossary;
@@ -60,6 +59,7 @@ pub mod offline;
 pub mod practice;
 pub mod print;
 pub mod question;
+pub mod question_drill;
 pub mod question_list;
 pub mod questions;
 pub mod read_marks;

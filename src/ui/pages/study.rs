@@ -8,12 +8,12 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-use crate::drill::DrillPage;
 use crate::flashcards::FlashcardsPage;
 use crate::group::GroupPage;
 use crate::interview::InterviewPage;
 use crate::library::LoadState;
 use crate::practice::{self, PlanPage, PracticePage};
+use crate::question_drill::QuestionDrillPage;
 use crate::question_list::QuestionListPage;
 use crate::your_data::YourDataPage;
 use hb_components::site::navigation::Navigation;
@@ -29,7 +29,7 @@ pub enum StudyRoute {
     /// The whole plan.
     Plan,
     /// The question drill.
-    Drill,
+    QuestionDrill,
     /// The question list.
     Questions,
     /// The flashcards.
@@ -47,7 +47,7 @@ impl StudyRoute {
     pub const ALL: [Self; 8] = [
         Self::Practice,
         Self::Plan,
-        Self::Drill,
+        Self::QuestionDrill,
         Self::Questions,
         Self::Flashcards,
         Self::Interview,
@@ -61,7 +61,7 @@ impl StudyRoute {
         match self {
             Self::Practice => "practice",
             Self::Plan => "plan",
-            Self::Drill => "drill",
+            Self::QuestionDrill => "drill",
             Self::Questions => "questions",
             Self::Flashcards => "review",
             Self::Interview => "interview",
@@ -76,7 +76,7 @@ fn render(route: StudyRoute) -> AnyView {
     match route {
         StudyRoute::Practice => PracticePage().into_any(),
         StudyRoute::Plan => PlanPage().into_any(),
-        StudyRoute::Drill => DrillPage().into_any(),
+        StudyRoute::QuestionDrill => QuestionDrillPage().into_any(),
         StudyRoute::Questions => QuestionListPage().into_any(),
         StudyRoute::Flashcards => FlashcardsPage().into_any(),
         StudyRoute::Interview => InterviewPage().into_any(),

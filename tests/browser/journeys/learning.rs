@@ -1,7 +1,7 @@
 //! Tests for the flashcards.
 
 use fantoccini::key::Key;
-use hb_book::{Catalog as _, DrillInstance, DrillTemplate};
+use hb_book::{Catalog as _, LabFlashcard, LabFlashcardTemplate};
 use hb_labs::catalog::Labs;
 use hb_study::{Document, Grade};
 use serde_json::json;
@@ -94,7 +94,7 @@ fn missed_run_card_returns_with_new_run() {
     browser().run_test(|session| async move {
         session.open("/about/").await;
         let now = session.eval("Date.now()").await.as_u64().unwrap();
-        let runs = &site::book().drills;
+        let runs = &site::book().lab_flashcards;
         let run = runs.iter().find(|run| !run.at.is_empty()).unwrap();
         let name = format!("run/{}/{}", run.lab, run.id);
         let document =
@@ -126,7 +126,7 @@ fn missed_run_card_returns_with_new_run() {
 }
 
 /// Returns the question for `run` with `seed`, and the index of a wrong answer.
-fn question_with_wrong_answer(run: &DrillTemplate, seed: u64) -> (DrillInstance, usize) {
+fn question_with_wrong_answer(run: &LabFlashcardTemplate, seed: u64) -> (LabFlashcard, usize) {
     let instance = run.instantiate(seed);
     let value = Labs.metric(&run.lab, &instance.run, &instance.metric).unwrap();
     let correct = instance.correct_answer(value).unwrap().number;
@@ -140,7 +140,7 @@ fn wrong_answer_shows_mistake_and_run() {
     browser().run_test(|session| async move {
         session.open("/about/").await;
         let now = session.eval("Date.now()").await.as_u64().unwrap();
-        let runs = &site::book().drills;
+        let runs = &site::book().lab_flashcards;
         let run = runs.iter().find(|run| run.id == "can-it-miss").unwrap();
         let name = format!("run/{}/{}", run.lab, run.id);
         let document =

@@ -85,7 +85,7 @@ fn requires_kebab_case_file_names() {
 fn rejects_unexpected_files() {
     let help = "content/ may contain book.toml, syllabus.toml, aliases.toml, sources.toml, \
         chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, \
-        lessons/*.toml, tasks/*.toml, drills/*.toml, courses/*.toml, worked-designs/*.md, \
+        lessons/*.toml, tasks/*.toml, lab-flashcards/*.toml, courses/*.toml, worked-designs/*.md, \
         simulations/*.toml, challenges/*.toml, exercises/*, designs/*, listings/*.py, \
         figures/*.svg, and figures/*.toml";
 

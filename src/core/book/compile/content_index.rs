@@ -59,7 +59,7 @@ const RESERVED_SLUGS: [&str; 20] = [
 /// The help for a file that doesn't belong in the content directory.
 const EXPECTED_FILES_HELP: &str = "content/ may contain book.toml, syllabus.toml, aliases.toml, \
     sources.toml, chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, \
-    lessons/*.toml, tasks/*.toml, drills/*.toml, courses/*.toml, worked-designs/*.md, \
+    lessons/*.toml, tasks/*.toml, lab-flashcards/*.toml, courses/*.toml, worked-designs/*.md, \
     simulations/*.toml, challenges/*.toml, exercises/*, designs/*, listings/*.py, figures/*.svg, \
     and figures/*.toml";
 
@@ -85,8 +85,8 @@ pub(super) struct ContentIndex<'a> {
     pub(super) lessons: BTreeMap<&'a str, &'a SourceFile>,
     /// The workbench's tasks, by lab.
     pub(super) tasks: BTreeMap<&'a str, &'a SourceFile>,
-    /// The review drills, by lab.
-    pub(super) drills: BTreeMap<&'a str, &'a SourceFile>,
+    /// The lab flashcards, by lab.
+    pub(super) lab_flashcards: BTreeMap<&'a str, &'a SourceFile>,
     /// The study groups' courses, by ID.
     pub(super) courses: BTreeMap<&'a str, &'a SourceFile>,
     /// The worked designs, by slug.
@@ -167,7 +167,7 @@ impl<'a> ContentIndex<'a> {
             ("simulations", Some((slug, "toml"))) => insert(&mut self.simulations, slug, file),
             ("lessons", Some((slug, "toml"))) => insert(&mut self.lessons, slug, file),
             ("tasks", Some((lab, "toml"))) => insert(&mut self.tasks, lab, file),
-            ("drills", Some((lab, "toml"))) => insert(&mut self.drills, lab, file),
+            ("lab-flashcards", Some((lab, "toml"))) => insert(&mut self.lab_flashcards, lab, file),
             ("courses", Some((id, "toml"))) => insert(&mut self.courses, id, file),
             ("questions", Some((slug, "toml"))) => insert(&mut self.questions, slug, file),
             ("formulas", Some((slug, "toml"))) => insert(&mut self.formulas, slug, file),

@@ -16,7 +16,6 @@ mod config;
 mod content_index;
 mod context;
 mod courses;
-mod drills;
 mod fence;
 mod figure;
 mod files;
@@ -27,6 +26,7 @@ mod heading;
 mod highlight;
 mod highlight_config;
 mod html;
+mod lab_flashcards;
 mod link;
 mod markdown;
 mod markdown_table;
@@ -91,8 +91,8 @@ pub struct Book {
     pub lesson_files: BTreeMap<String, String>,
     /// The text of each lab's tasks, by lab. The prerenderer parses these too.
     pub task_files: BTreeMap<String, String>,
-    /// The review drills of all the labs.
-    pub drills: Vec<crate::DrillTemplate>,
+    /// The flashcards of all the labs.
+    pub lab_flashcards: Vec<crate::LabFlashcardTemplate>,
     /// The page of each lesson. Filled in by the prerenderer.
     pub lessons: Vec<Page>,
     /// The page of each design challenge, then the sandbox. Filled in by the prerenderer.
@@ -200,8 +200,10 @@ fn build_book(
 
     contents.chapters = chapters.iter().map(|chapter| chapter.card.clone()).collect();
     contents.pages = pages.iter().map(|page| page.card.clone()).collect();
-    let drills =
-        content.drills.iter().flat_map(|(lab, file)| drills::parse(lab, file, catalog, problems));
+    let lab_flashcards = content
+        .lab_flashcards
+        .iter()
+        .flat_map(|(lab, file)| lab_flashcards::parse(lab, file, catalog, problems));
     let question_list = question_list(&chapters, &glossary);
     Book {
         contents,
@@ -211,7 +213,7 @@ fn build_book(
         worked_designs,
         lesson_files: texts(&content.lessons),
         task_files: texts(&content.tasks),
-        drills: drills.collect(),
+        lab_flashcards: lab_flashcards.collect(),
         courses,
         question_list,
         ..Book::default()

@@ -107,7 +107,7 @@ fn EmptyState(session: FlashcardSession) -> impl IntoView {
         <p class="review-start">
             <span>
                 "No cards yet. Cards come from the "<a href="./">"chapters"</a>" you read and the "
-                <a href=super::drill::URL>"questions"</a>" you answer."
+                <a href=super::question_drill::URL>"questions"</a>" you answer."
             </span>
             <button type="button" class="primary" data-command="starter" on:click=request_starter>
                 {format!("Try {STARTER_CARDS} starter cards")}

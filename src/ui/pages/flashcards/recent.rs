@@ -6,8 +6,8 @@ use leptos::prelude::*;
 
 use super::FlashcardSession;
 use crate::chapter::chapter_link;
-use crate::drill::grade_label;
 use crate::markup::HtmlBlock;
+use crate::question_drill::grade_label;
 use hb_book::{Card, CardFace, Markup};
 use hb_components::site::study_store;
 use hb_study::Answer;

@@ -9,7 +9,7 @@ use leptos::task::spawn_local;
 
 use crate::run_mount::{find_mount_point, mount_lab};
 use crate::{interactive, text};
-use hb_book::{DrillInstance, DrillTemplate};
+use hb_book::{LabFlashcard, LabFlashcardTemplate};
 use hb_components::player::figure_config::Figure;
 use hb_components::site::lab_loader::{
     self, BundleState, LabsBundle, MetricResult, evaluate_metric,
@@ -24,8 +24,8 @@ type EngineResult = Option<Result<MetricResult, LoadFailure>>;
 /// is available.
 #[component]
 pub fn RunCard(
-    /// The drill to present.
-    run: DrillTemplate,
+    /// The lab flashcard to present.
+    run: LabFlashcardTemplate,
     /// The seed that determines all random choices.
     seed: u64,
     /// Receives the grade.
@@ -35,21 +35,21 @@ pub fn RunCard(
     let guess = RwSignal::new(None::<i64>);
     let engine = RwSignal::new(None::<Result<MetricResult, LoadFailure>>);
 
-    let DrillTemplate { lab, visualization, .. } = run.clone();
-    let drill = run.instantiate(seed);
-    let full_run = format!("{lab};{};at=end", drill.run);
+    let LabFlashcardTemplate { lab, visualization, .. } = run.clone();
+    let card = run.instantiate(seed);
+    let full_run = format!("{lab};{};at=end", card.run);
 
-    let shows_prefix = !drill.at.is_empty();
-    let initial_html = prompt_html(&lab, &drill);
+    let shows_prefix = !card.at.is_empty();
+    let initial_html = prompt_html(&lab, &card);
     if shows_prefix {
         mount_lab(body, lab.clone());
     }
 
-    let question = drill.prompt.clone();
-    let explanation = drill.explanation.clone();
-    let options = options(&drill, guess, engine);
-    let drill = StoredValue::new(drill);
-    query_engine(body, guess, engine, drill);
+    let question = card.prompt.clone();
+    let explanation = card.explanation.clone();
+    let options = options(&card, guess, engine);
+    let card = StoredValue::new(card);
+    query_engine(body, guess, engine, card);
 
     Effect::new(move |_| {
         let (Some(guess), Some(Ok(MetricResult::Number(number)))) = (guess.get(), engine.get())
@@ -74,9 +74,9 @@ pub fn RunCard(
         Some(interactive::verdict_text(guess, engine.get()))
     };
     let feedback =
-        move || drill.with_value(|drill| explain_mistake(drill, guess.get()?, engine.get()));
+        move || card.with_value(|card| explain_mistake(card, guess.get()?, engine.get()));
     let full_figure = move || {
-        let params = drill.with_value(|drill| drill.run.clone());
+        let params = card.with_value(|card| card.run.clone());
         view! { <RunFigure lab=lab.clone() params visualization=visualization.clone() /> }
     };
 
@@ -105,8 +105,8 @@ pub fn RunCard(
 }
 
 /// Returns the HTML shown before answering: the start of the run, or a hidden element.
-fn prompt_html(lab: &str, drill: &DrillInstance) -> String {
-    let DrillInstance { run, at, metric, .. } = drill;
+fn prompt_html(lab: &str, card: &LabFlashcard) -> String {
+    let LabFlashcard { run, at, metric, .. } = card;
     if at.is_empty() {
         return text::hidden_run(lab, run, metric);
     }
@@ -116,7 +116,7 @@ fn prompt_html(lab: &str, drill: &DrillInstance) -> String {
 
 /// Renders the options, highlighting the correct one once it is known.
 fn options(
-    drill: &DrillInstance,
+    card: &LabFlashcard,
     guess: RwSignal<Option<i64>>,
     engine: RwSignal<EngineResult>,
 ) -> impl IntoView + use<> {
@@ -141,15 +141,15 @@ fn options(
             </div>
         }
     };
-    drill.answers.iter().map(option).collect_view()
+    card.answers.iter().map(option).collect_view()
 }
 
 /// Returns the explanation for a wrong guess.
-fn explain_mistake(drill: &DrillInstance, guess: i64, engine: EngineResult) -> Option<String> {
+fn explain_mistake(card: &LabFlashcard, guess: i64, engine: EngineResult) -> Option<String> {
     let Some(Ok(MetricResult::Number(correct))) = engine else {
         return None;
     };
-    let mut answers = drill.answers.iter();
+    let mut answers = card.answers.iter();
     let selected = answers.find(|answer| answer.number == guess && guess != correct)?;
     Some(selected.mistake.clone())
 }
@@ -169,7 +169,7 @@ fn query_engine(
     body: NodeRef<Div>,
     guess: RwSignal<Option<i64>>,
     engine: RwSignal<EngineResult>,
-    drill: StoredValue<DrillInstance>,
+    card: StoredValue<LabFlashcard>,
 ) {
     let bundle = expect_context::<LabsBundle>();
     // Load the bundle while the reader thinks.
@@ -195,16 +195,16 @@ fn query_engine(
             let answer = evaluate_metric(&element).await;
             // The reader may have moved on by now.
             let result =
-                drill.try_with_value(|drill| answer.map(|outcome| correct_answer(drill, outcome)));
+                card.try_with_value(|card| answer.map(|outcome| correct_answer(card, outcome)));
             engine.try_set(result);
         });
     });
 }
 
 /// Maps the simulator's result to the correct option.
-fn correct_answer(drill: &DrillInstance, outcome: MetricResult) -> MetricResult {
+fn correct_answer(card: &LabFlashcard, outcome: MetricResult) -> MetricResult {
     match outcome {
-        MetricResult::Number(number) => drill
+        MetricResult::Number(number) => card
             .correct_answer(number)
             .map_or(MetricResult::None, |correct| MetricResult::Number(correct.number)),
         MetricResult::None => MetricResult::None,
@@ -215,13 +215,13 @@ fn correct_answer(drill: &DrillInstance, outcome: MetricResult) -> MetricResult 
 mod tests {
     use super::*;
 
-    fn sample_drill() -> DrillInstance {
+    fn sample_card() -> LabFlashcard {
         let answer = |(number, mistake): (i64, &str)| hb_book::Answer {
             number,
             words: number.to_string(),
             mistake: mistake.to_owned(),
         };
-        DrillInstance {
+        LabFlashcard {
             run: "n=3;seed=7".to_owned(),
             at: String::new(),
             metric: "moved".to_owned(),
@@ -233,21 +233,21 @@ mod tests {
 
     #[test]
     fn explains_only_wrong_guesses() {
-        let drill = sample_drill();
-        let correct = correct_answer(&drill, MetricResult::Number(793));
+        let card = sample_card();
+        let correct = correct_answer(&card, MetricResult::Number(793));
         assert_eq!(correct, MetricResult::Number(800));
 
-        assert_eq!(explain_mistake(&drill, 200, Some(Ok(correct))).as_deref(), Some("Too few."));
-        assert_eq!(explain_mistake(&drill, 800, Some(Ok(correct))), None);
-        assert_eq!(explain_mistake(&drill, 200, None), None);
+        assert_eq!(explain_mistake(&card, 200, Some(Ok(correct))).as_deref(), Some("Too few."));
+        assert_eq!(explain_mistake(&card, 800, Some(Ok(correct))), None);
+        assert_eq!(explain_mistake(&card, 200, None), None);
     }
 
     #[test]
     fn hides_run_unless_prefix_is_shown() {
-        let drill = sample_drill();
-        assert!(prompt_html("quorum", &drill).contains("hidden"));
+        let card = sample_card();
+        assert!(prompt_html("quorum", &card).contains("hidden"));
 
-        let with_prefix = DrillInstance { at: "9ms".to_owned(), ..drill };
+        let with_prefix = LabFlashcard { at: "9ms".to_owned(), ..card };
         let html = prompt_html("quorum", &with_prefix);
         assert!(html.contains("at=9ms") && html.contains("lab-mount"), "{html}");
     }

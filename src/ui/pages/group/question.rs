@@ -4,8 +4,8 @@
 use leptos::html::Details;
 use leptos::prelude::*;
 
-use crate::drill::{ModelAnswer, grade_label};
 use crate::markup::HtmlBlock;
+use crate::question_drill::{ModelAnswer, grade_label};
 use crate::questions::{card_key, record_grade, undo_answer};
 use hb_book::QuestionCard;
 use hb_components::dom::browser;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use leptos::prelude::*;
 
 use super::Mock;
-use crate::drill::format_duration;
+use crate::question_drill::format_duration;
 use hb_components::dom::browser;
 use hb_components::site::{clock, study_store};
 use hb_study::{Field, pluralize};

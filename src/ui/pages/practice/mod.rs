@@ -15,7 +15,7 @@ use self::plan::Plan;
 use crate::head::page_title;
 use crate::library::{Library, LoadState};
 use crate::questions::level_label;
-use crate::{drill, flashcards, form, group, interview, question_list};
+use crate::{flashcards, form, group, interview, question_drill, question_list};
 use hb_book::Curriculum;
 use hb_components::site::backup::BackupAdvice;
 use hb_components::site::navigation::notify_when_ready;
@@ -48,8 +48,8 @@ const TOOLS: [Tool; 6] = [
         description: "One design problem in 45 or 20 minutes, alone or with a partner.",
     },
     Tool {
-        url: drill::URL,
-        name: drill::TITLE,
+        url: question_drill::URL,
+        name: question_drill::TITLE,
         description: "Rapid questions with follow-ups, with or without a clock.",
     },
     Tool {
@@ -216,7 +216,7 @@ pub fn PracticeNav(
     let pages = [
         (URL, "Today"),
         (interview::URL, interview::TITLE),
-        (drill::URL, drill::TITLE),
+        (question_drill::URL, question_drill::TITLE),
         (flashcards::URL, flashcards::TITLE),
     ];
     let links = pages.map(|(url, name)| {

@@ -9,7 +9,7 @@ use super::{CHEAT_SHEETS_URL, level};
 use crate::design::worked_design_url;
 use crate::layout::chapter_url;
 use crate::questions::card_key;
-use crate::{drill, flashcards, interview};
+use crate::{flashcards, interview, question_drill};
 use hb_book::{ChapterCard, Contents, Curriculum, DesignProblem, Level, METHOD_CHAPTER, Topic};
 use hb_components::site::design_url::design_url;
 use hb_components::site::run_url::lesson_url;
@@ -46,7 +46,7 @@ pub enum Kind {
     /// The cheat sheets.
     CheatSheets,
     /// A question drill.
-    Drill,
+    QuestionDrill,
     /// A lab's lesson.
     Lesson,
     /// A chapter's main text.
@@ -66,7 +66,7 @@ impl Kind {
         match self {
             Self::Flashcards => "Flashcards",
             Self::CheatSheets => "Cheat sheets",
-            Self::Drill => "Question drill",
+            Self::QuestionDrill => "Question drill",
             Self::Lesson => "Lesson",
             Self::Read => "Read the chapter",
             Self::Challenge => "Design challenge",
@@ -220,7 +220,9 @@ impl Plan {
         };
         match task.kind {
             Kind::Flashcards | Kind::CheatSheets | Kind::Mock => task.kind.label(),
-            Kind::Drill | Kind::Lesson | Kind::Read | Kind::Challenge | Kind::Design => &task.title,
+            Kind::QuestionDrill | Kind::Lesson | Kind::Read | Kind::Challenge | Kind::Design => {
+                &task.title
+            }
         }
     }
 }
@@ -390,11 +392,11 @@ impl<'a> Builder<'a> {
         answered_at.sort_unstable();
 
         self.add(Candidate {
-            kind: Kind::Drill,
+            kind: Kind::QuestionDrill,
             key: format!("answer/{}", topic.chapter),
             chapter: None,
             title: format!("{} ({})", card.title, pluralize(DRILL_QUESTIONS, "question")),
-            url: drill::url(&topic.chapter, self.level, Some(DRILL_QUESTIONS)),
+            url: question_drill::url(&topic.chapter, self.level, Some(DRILL_QUESTIONS)),
             minutes: drill_minutes(DRILL_QUESTIONS),
             priority: Priority::Optional,
             done_at: answered_at.get(DRILL_QUESTIONS - 1).copied(),
@@ -416,11 +418,11 @@ impl<'a> Builder<'a> {
         let done_at = oldest.filter(|&at| self.time.date_of(at) == today).map(|at| at * SECOND_MS);
 
         self.add(Candidate {
-            kind: Kind::Drill,
+            kind: Kind::QuestionDrill,
             key: format!("retry/{today}"),
             chapter: None,
             title: format!("{} ({} you missed)", card.title, pluralize(missed.len(), "question")),
-            url: drill::missed_url(&topic.chapter, self.level),
+            url: question_drill::missed_url(&topic.chapter, self.level),
             minutes: drill_minutes(missed.len()),
             priority: Priority::Required,
             done_at,

@@ -7,8 +7,8 @@ use leptos::prelude::*;
 
 use super::plan::{CORE, Plan, Task, questions};
 use super::{PLAN_URL, calendar};
-use crate::drill;
 use crate::library::Library;
+use crate::question_drill;
 use crate::questions::last_grade;
 use hb_book::{Curriculum, ExerciseCard, Level, Topic};
 use hb_components::dom::browser;
@@ -211,7 +211,7 @@ fn topic_scores(topics: &[Topic], level: Level) -> AnyView {
         let total = questions(topic, level).len();
         Some(view! {
             <li>
-                <a href=drill::url(&topic.chapter, level, None)>{title}</a>
+                <a href=question_drill::url(&topic.chapter, level, None)>{title}</a>
                 <progress max=total value=known aria-hidden="true"></progress>
                 <span class="muted">{format!("{known} of {total}")}</span>
             </li>
@@ -224,7 +224,7 @@ fn topic_scores(topics: &[Topic], level: Level) -> AnyView {
             <h2 id="topics">"Questions you can answer"</h2>
             <ul class="plan-topics">{rows}</ul>
             <p class="card-link" hidden=!has_missed>
-                <a href=drill::missed_url("", level)>"Practice the ones you missed"</a>
+                <a href=question_drill::missed_url("", level)>"Practice the ones you missed"</a>
             </p>
         </section>
     }

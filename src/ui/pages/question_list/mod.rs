@@ -13,9 +13,9 @@ use leptos_router::NavigateOptions;
 use leptos_router::hooks::{use_navigate, use_query_map};
 
 use self::filter::{Filter, List};
-use super::drill::Session;
 use super::head::page_title;
 use super::library::{Library, LoadState, PageContent};
+use super::question_drill::Session;
 use hb_book::{QuestionCard, QuestionList};
 use hb_components::site::navigation::notify_when_ready;
 use hb_components::site::study_store;

@@ -3,8 +3,8 @@
 use maud::{Markup as Html, html};
 
 use super::raw_html;
-use crate::drill;
 use crate::practice::self_grade;
+use crate::question_drill;
 use crate::questions::{level_label, question_url};
 use hb_book::{Markup, Question, QuestionKind};
 use hb_components::site::run_url::WatchMode;
@@ -19,7 +19,7 @@ pub fn section(questions: &[Question], slug: &str, page: &str) -> Html {
                 }
                 p.muted {
                     "Answer out loud, then expand to check. "
-                    a.practice-chapter href=(drill::setup_url(slug)) { "Practice this chapter" }
+                    a.practice-chapter href=(question_drill::setup_url(slug)) { "Practice this chapter" }
                 }
                 @for question in questions { (collapsed_question(question)) }
             }

@@ -1,0 +1,52 @@
+//! Parses the files in `content/lab-flashcards/`. `tests/it/lab_flashcards.rs` runs each flashcard
+//! under every seed.
+
+use std::collections::BTreeSet;
+
+use serde::Deserialize;
+
+use super::Catalog;
+use super::problem::Problems;
+use super::source_text::{SourceFile, SourceText};
+use crate::LabFlashcardTemplate;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct FlashcardFile {
+    cards: Vec<LabFlashcardTemplate>,
+}
+
+/// Returns a lab's flashcards, or reports why its file is invalid and returns none.
+pub(super) fn parse(
+    lab: &str,
+    file: &SourceFile,
+    catalog: &dyn Catalog,
+    problems: &Problems,
+) -> Vec<LabFlashcardTemplate> {
+    let source = SourceText::from_file(file);
+    if catalog.lab(lab).is_none() {
+        let message = format!("there is no lab `{lab}`");
+        problems.report(source.start(), message, "name the file after its lab's ID");
+        return Vec::new();
+    }
+
+    let cards = match toml::from_str::<FlashcardFile>(source.text()) {
+        Ok(FlashcardFile { cards }) => cards,
+        Err(error) => {
+            let location = source.location(error.span().map_or(0, |span| span.start));
+            problems.report(location, error.message(), "docs/lessons.md describes the format");
+            return Vec::new();
+        }
+    };
+
+    let mut ids = BTreeSet::new();
+    for card in &cards {
+        let is_new = ids.insert(card.id.clone());
+        if !is_new {
+            let message = format!("the ID `{}` is used twice", card.id);
+            problems.report(source.start(), message, "give each card its own ID");
+        }
+    }
+
+    cards.into_iter().map(|card| LabFlashcardTemplate { lab: lab.to_owned(), ..card }).collect()
+}
