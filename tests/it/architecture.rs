@@ -1,11 +1,11 @@
 //! Tests the architecture diagrams of the service labs and the challenges' solutions.
 
 use hb_design::job::{self, Job, Output};
-use hb_design::{Challenge, edit::Draft};
+use hb_design::{DesignChallenge, edit::Draft};
 use hb_diagram::{Activity, Detail, Diagram, Format, Health, Layout, Role};
-use hb_service_sim::{Experiment, Scope};
 use hb_service_lab::activity::{Moment, Peaks};
 use hb_service_lab::{Recording, ServiceLab, ServiceWorld, Setup};
+use hb_service_sim::{Experiment, Scope};
 use hb_sim::{DynHistory, History, Micros, Run, World};
 
 fn activity(recording: &Recording, diagram: &Diagram, at: Micros) -> Activity {
@@ -113,11 +113,12 @@ fn lab_diagrams_fit_a_phone_and_agree_with_the_charts() {
     ServiceWorld::<hb_labs::retry_storm::RetryStorm>::check();
 }
 
-fn challenges() -> Vec<Challenge> {
+fn challenges() -> Vec<DesignChallenge> {
     let files =
-        std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../content/challenges")).unwrap();
+        std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../content/design-challenges"))
+            .unwrap();
     let texts = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap());
-    texts.map(|text| Challenge::from_toml("any", &text).unwrap()).collect()
+    texts.map(|text| DesignChallenge::from_toml("any", &text).unwrap()).collect()
 }
 
 fn record(Experiment { design, workload, faults }: Experiment) -> Recording {

@@ -167,8 +167,8 @@ fn exported_progress_still_loads() {
     let progress = parsed.document;
     assert!(progress.is_read("consensus"));
     assert_eq!(progress.passed_stages("ticket-sale"), 1);
-    let challenge = include_str!("../../content/challenges/ticket-sale.toml");
-    let challenge = hb_design::Challenge::from_toml("ticket-sale", challenge).unwrap();
+    let challenge = include_str!("../../content/design-challenges/ticket-sale.toml");
+    let challenge = hb_design::DesignChallenge::from_toml("ticket-sale", challenge).unwrap();
     let design = progress.designs.text("ticket-sale").unwrap();
     hb_design::link::decode(design, Some(&challenge)).unwrap();
 

@@ -2,19 +2,19 @@
 //! and saved progress.
 
 use hb_book::Files;
-use hb_design::{Challenge, SEEDS, Topic, comparison::Simulations, link};
+use hb_design::{DesignChallenge, SEEDS, Topic, comparison::Simulations, link};
 use hb_diagram::{Detail, Format, Layout};
 use hb_service_lab::{ServiceLab, ServiceWorld};
 use hb_service_sim::Experiment;
 use hb_sim::Run;
 
-const TICKET_SALE: &str = include_str!("../../content/challenges/ticket-sale.toml");
+const TICKET_SALE: &str = include_str!("../../content/design-challenges/ticket-sale.toml");
 
 /// Returns the book's files with some more challenges.
 fn content_with(challenges: &[(&str, &str)]) -> Files {
     let mut files = Files::read(&hb_tests::repo_root().join("content")).unwrap();
     for &(id, text) in challenges {
-        files.0.insert(format!("challenges/{id}.toml"), text.into());
+        files.0.insert(format!("design-challenges/{id}.toml"), text.into());
     }
     files
 }
@@ -103,9 +103,9 @@ fn explanations_link_to_sections_that_exist() {
 #[test]
 fn every_solution_survives_saving_with_room_to_spare() {
     for (path, bytes) in
-        content_with(&[]).0.iter().filter(|(path, _)| path.starts_with("challenges/"))
+        content_with(&[]).0.iter().filter(|(path, _)| path.starts_with("design-challenges/"))
     {
-        let challenge = Challenge::from_toml("any", str::from_utf8(bytes).unwrap()).unwrap();
+        let challenge = DesignChallenge::from_toml("any", str::from_utf8(bytes).unwrap()).unwrap();
         let last_stage = challenge.stages.len() - 1;
         for solution in challenge.stages.iter().flat_map(|stage| &stage.solutions) {
             let experiment =
@@ -123,7 +123,7 @@ fn every_solution_survives_saving_with_room_to_spare() {
 
 #[test]
 fn link_cannot_change_a_challenges_physics() {
-    let challenge = Challenge::from_toml("any", TICKET_SALE).unwrap();
+    let challenge = DesignChallenge::from_toml("any", TICKET_SALE).unwrap();
     let mut experiment = challenge.experiment(0, &challenge.design).unwrap();
     experiment.design.databases[0].connections = 10_000;
     let payload = link::encode(&experiment, 0).unwrap();

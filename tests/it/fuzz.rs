@@ -10,7 +10,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
-use hb_design::{Challenge, link as design_link};
+use hb_design::{DesignChallenge, link as design_link};
 use hb_labs::LABS;
 use hb_sim::{Format, Lab, Micros, Run, link};
 use hb_theory::histories::{cas_register, kv, parse, register};
@@ -123,8 +123,8 @@ fn mutated_links_simulate_to_completion() {
 
 #[test]
 fn design_links_and_files_are_rejected_or_runnable() {
-    let text = include_str!("../../content/challenges/ticket-sale.toml");
-    let challenge = Challenge::from_toml("ticket-sale", text).unwrap();
+    let text = include_str!("../../content/design-challenges/ticket-sale.toml");
+    let challenge = DesignChallenge::from_toml("ticket-sale", text).unwrap();
     let solutions = challenge.stages.iter().flat_map(|stage| &stage.solutions);
     let files: Vec<_> = solutions
         .map(|solution| challenge.experiment(0, &solution.design).unwrap().to_toml().unwrap())

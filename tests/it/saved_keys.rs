@@ -1,13 +1,13 @@
 //! Checks that keys in readers' saved progress still refer to the same content.
 
 use hb_book::{CardFace, Markup};
-use hb_design::Challenge;
+use hb_design::DesignChallenge;
 
 use crate::plan::BOOK;
 
-fn challenge(id: &str) -> Challenge {
-    let path = hb_tests::repo_root().join(format!("content/challenges/{id}.toml"));
-    Challenge::from_toml(id, &std::fs::read_to_string(path).unwrap()).unwrap()
+fn challenge(id: &str) -> DesignChallenge {
+    let path = hb_tests::repo_root().join(format!("content/design-challenges/{id}.toml"));
+    DesignChallenge::from_toml(id, &std::fs::read_to_string(path).unwrap()).unwrap()
 }
 
 #[track_caller]

@@ -215,7 +215,7 @@ fn finds_the_related_exercise_or_challenge() {
         ("idempotency", Kind::Exercise, "code/payment/"),
         ("crdt", Kind::Exercise, "code/crdts/"),
         ("replication", Kind::Exercise, "code/register/"),
-        ("ticket sale", Kind::Challenge, "design/ticket-sale/"),
+        ("ticket sale", Kind::DesignChallenge, "design/ticket-sale/"),
     ] {
         assert_top_hit_of_kind(query, kind, url);
     }
@@ -438,7 +438,7 @@ fn documents_have_titles_and_unique_urls() {
         assert!(!document.url.starts_with('/'), "{}", document.url);
     }
     for kind in Kind::ALL {
-        let min = if matches!(kind, Kind::Exercise | Kind::Challenge) { 5 } else { 50 };
+        let min = if matches!(kind, Kind::Exercise | Kind::DesignChallenge) { 5 } else { 50 };
         assert!(index().count(kind) > min, "{kind:?}");
     }
 }
@@ -499,7 +499,7 @@ fn search_data_fits_size_budget() {
     // A worked design has less than a quarter of the text of a chapter with its questions.
     let book = book();
     let chapters = book.chapters.len() + book.worked_designs.len() / 4;
-    let activities = index().count(Kind::Exercise) + index().count(Kind::Challenge);
+    let activities = index().count(Kind::Exercise) + index().count(Kind::DesignChallenge);
     let limit = MAX_GZIP_BYTES_PER_CHAPTER * chapters + MAX_GZIP_BYTES_PER_ACTIVITY * activities;
     assert!(compressed > 0 && compressed < limit, "{compressed} of {limit} bytes");
 }

@@ -1,6 +1,6 @@
 //! `lab grade`: grades designs on a challenge.
 
-use hb_design::{Challenge, Evidence, SEEDS, Status, Verdict, grade_on_seeds};
+use hb_design::{DesignChallenge, Evidence, SEEDS, Status, Verdict, grade_on_seeds};
 use serde::Serialize;
 
 use crate::input::read_text;
@@ -10,7 +10,7 @@ use crate::table::{aligned, indented};
 /// Grade a design, or a challenge's reference solutions
 ///
 /// The challenge overrides service times and other settings that it fixes.
-/// docs/challenges.md describes the format, and content/challenges/ has examples.
+/// docs/design-challenges.md describes the format, and content/design-challenges/ has examples.
 #[derive(Debug, clap::Args)]
 #[command(verbatim_doc_comment)]
 pub struct Args {
@@ -43,7 +43,7 @@ struct Outcome<'a> {
 /// Runs the command.
 pub fn command(args: Args) -> Result<CommandOutput, CliError> {
     let invalid = |name: &str, error| CliError(format!("{name}: {error}"));
-    let challenge = Challenge::from_toml("", &read_text(&args.challenge)?)
+    let challenge = DesignChallenge::from_toml("", &read_text(&args.challenge)?)
         .map_err(|error| invalid(&args.challenge, error))?;
 
     let mut submitted = None;

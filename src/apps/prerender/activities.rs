@@ -28,7 +28,7 @@ pub fn all(book: &Book, lessons: &[Script]) -> Vec<Activity> {
         activity(assignment, &design.name, design.url(), design.minutes)
     });
     let challenges = book.designs.iter().map(|page| {
-        let assignment = Assignment::new(AssignmentKind::Challenge, &page.card.slug);
+        let assignment = Assignment::new(AssignmentKind::DesignChallenge, &page.card.slug);
         activity(assignment, &page.card.title, design_url(&page.card.slug), CHALLENGE_MINUTES)
     });
 

@@ -6,13 +6,13 @@
 mod activities;
 mod bootstrap;
 mod bundles;
-mod challenges;
 mod check;
 mod chunks;
 mod csp;
 pub mod curriculum;
 mod data;
 mod dependencies;
+mod design_challenges;
 mod digest;
 mod document;
 mod embed;
@@ -103,7 +103,7 @@ fn read_content() -> Result<Files, String> {
 /// Returns every problem in the content.
 pub fn build(files: &Files) -> Result<Book, String> {
     let (mut book, mut problems) = book::build(files, &Labs);
-    let (challenges, challenge_problems) = challenges::parse(files);
+    let (challenges, challenge_problems) = design_challenges::parse(files);
     problems.extend(challenge_problems);
     problems.extend(lessons::parse(&book).err().into_iter().flatten());
     problems.extend(tasks::parse(&book).err().into_iter().flatten());
@@ -120,7 +120,7 @@ pub fn build(files: &Files) -> Result<Book, String> {
         ));
     }
 
-    challenges::add_pages(&mut book, &challenges, files)?;
+    design_challenges::add_pages(&mut book, &challenges, files)?;
     exercises::add_pages(&mut book, files)?;
     hub::add(&mut book);
     Ok(book)

@@ -1,4 +1,4 @@
-//! The contents of a challenge file. `docs/challenges.md` describes the format.
+//! The contents of a challenge file. `docs/design-challenges.md` describes the format.
 
 use std::num::NonZeroUsize;
 
@@ -13,7 +13,7 @@ use crate::{Changes, Hazard, Prices, Requirement, Rules, walk};
 /// A design problem in several stages. The reader's design carries over from each to the next.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Challenge {
+pub struct DesignChallenge {
     /// The file's name, without its extension.
     #[serde(default)]
     pub id: String,
@@ -88,8 +88,8 @@ pub struct StageFault {
     pub duration: Option<Micros>,
     /// What happens.
     pub kind: FaultKind,
-    /// Only this component, which must be [required](Challenge::is_required). Otherwise, the fault
-    /// affects all of the reader's components.
+    /// Only this component, which must be [required](DesignChallenge::is_required). Otherwise, the
+    /// fault affects all of the reader's components.
     pub component: Option<String>,
     /// Only components of this kind.
     pub every: Option<Tier>,
@@ -167,7 +167,7 @@ pub struct SelfCheck {
     pub answer: String,
 }
 
-impl Challenge {
+impl DesignChallenge {
     /// Returns the main test of the stage with this index: its traffic and its scripted faults.
     ///
     /// # Errors

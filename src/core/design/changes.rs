@@ -4,7 +4,7 @@ use hb_service_sim::{Design, Error, Field};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
-use crate::Challenge;
+use crate::DesignChallenge;
 
 /// The lists whose items are addressed by name.
 const NAMED_LISTS: [&str; 6] =
@@ -16,7 +16,7 @@ const NAMED_LISTS: [&str; 6] =
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 pub struct Changes(Map<String, Value>);
 
-impl Challenge {
+impl DesignChallenge {
     /// Applies `changes` to the reference solution named `base`, or else to the starting design.
     ///
     /// # Errors

@@ -9,14 +9,14 @@ use hb_theory::Micros;
 use serde::de::{self, DeserializeOwned, value::MapDeserializer};
 
 use crate::{
-    Challenge, Check, Hazard, HazardKind, Requirement, Stage, StageFault, Tier,
+    Check, DesignChallenge, Hazard, HazardKind, Requirement, Stage, StageFault, Tier,
     walk::{self, component_of},
 };
 
 /// The fewest reference solutions in a stage, so that it doesn't suggest a single right answer.
 const MIN_SOLUTIONS: usize = 2;
 
-impl Challenge {
+impl DesignChallenge {
     /// Parses and validates a challenge file, without simulating anything.
     ///
     /// # Errors

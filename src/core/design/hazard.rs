@@ -5,7 +5,7 @@ use hb_theory::Micros;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    Challenge, Tier,
+    DesignChallenge, Tier,
     grade::run::Conditions,
     text,
     timers::{self, LONGEST_TIMER},
@@ -56,7 +56,7 @@ pub struct Hazard {
     /// The kinds of the reader's components that it can happen to.
     #[serde(default)]
     pub every: Vec<Tier>,
-    /// A [required](Challenge::is_required) component that it can also happen to.
+    /// A [required](DesignChallenge::is_required) component that it can also happen to.
     pub component: Option<String>,
     /// The kind of that component, which parsing fills in.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -242,7 +242,7 @@ impl Hazard {
     /// Lists the ways in which this can hit the design of `calm`, starting at `at`.
     pub(crate) fn runs(
         &self,
-        challenge: &Challenge,
+        challenge: &DesignChallenge,
         calm: &Experiment,
         at: Micros,
     ) -> Vec<HazardRun> {
@@ -270,7 +270,7 @@ impl Hazard {
 
 /// Where and when a [`Hazard`] happens in one design.
 struct Placement<'a> {
-    challenge: &'a Challenge,
+    challenge: &'a DesignChallenge,
     /// The stage's experiment, without any faults.
     calm: &'a Experiment,
     /// The components that it can happen to.
@@ -455,7 +455,11 @@ pub(crate) fn lose_primary_while_lagging(target: &Component<'_>, at: Micros) -> 
 }
 
 /// Restarts every instance of the reader's services.
-pub(crate) fn restart_services(challenge: &Challenge, design: &Design, at: Micros) -> Vec<Fault> {
+pub(crate) fn restart_services(
+    challenge: &DesignChallenge,
+    design: &Design,
+    at: Micros,
+) -> Vec<Fault> {
     let services = design.services.iter();
     services
         .filter(|service| !challenge.is_external(&service.name))

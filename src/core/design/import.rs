@@ -6,7 +6,7 @@ use hb_service_sim::{Broker, Cache, Database, Design, Error, parse_toml};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::{Challenge, walk};
+use crate::{DesignChallenge, walk};
 
 /// The most settings to name in a notice.
 const MAX_LISTED: usize = 8;
@@ -24,7 +24,7 @@ struct DesignFile {
     design: Design,
 }
 
-impl Challenge {
+impl DesignChallenge {
     /// Parses a file's `design` table, and ignores the rest. The design is returned as written,
     /// except that renamed endpoints get their current names.
     ///

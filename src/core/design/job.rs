@@ -5,7 +5,7 @@ use std::sync::Arc;
 use hb_service_sim::{Design, Error, Experiment, RequestId, Sampling, Simulation, Trace};
 use serde::{Deserialize, Serialize};
 
-use crate::{Challenge, Grade, sandbox};
+use crate::{DesignChallenge, Grade, sandbox};
 
 /// How many events to simulate between progress reports.
 const EVENTS_PER_REPORT: u64 = 20_000;
@@ -14,7 +14,7 @@ const EVENTS_PER_REPORT: u64 = 20_000;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Job {
     /// Grades a design on the stage with this index.
-    Grade(Arc<Challenge>, usize, Design),
+    Grade(Arc<DesignChallenge>, usize, Design),
     /// Runs the sandbox.
     Simulate(Experiment),
     /// Repeats the run with this seed to trace one request.
@@ -84,8 +84,8 @@ mod tests {
 
     #[test]
     fn a_grade_survives_json_and_its_requests_replay() {
-        let text = include_str!("../../../content/challenges/ticket-sale.toml");
-        let challenge = Arc::new(Challenge::from_toml("ticket-sale", text).unwrap());
+        let text = include_str!("../../../content/design-challenges/ticket-sale.toml");
+        let challenge = Arc::new(DesignChallenge::from_toml("ticket-sale", text).unwrap());
         let job = Job::Grade(Arc::clone(&challenge), 0, challenge.design.clone());
 
         let output = round_trip(&run(round_trip(&job), &mut |_| {}));

@@ -1,18 +1,18 @@
 //! Design challenges on the service simulator, without a UI: their format, grading, edits, and
-//! links (see `docs/challenges.md`). It also measures the figures of the worked designs (see
+//! links (see `docs/design-challenges.md`). It also measures the figures of the worked designs (see
 //! `docs/worked-designs.md`).
 //!
 //! # Example
 //!
-//! A `Challenge` is read from a file, and `grade` simulates a design on one of its stages. Here,
-//! the starting design fails the first stage, and the `Grade` says why:
+//! A `DesignChallenge` is read from a file, and `grade` simulates a design on one of its stages.
+//! Here, the starting design fails the first stage, and the `Grade` says why:
 //!
 //! ```
-//! use hb_design::{Challenge, Status, grade};
+//! use hb_design::{DesignChallenge, Status, grade};
 //!
 //! # let content = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../content");
-//! let file = std::fs::read_to_string(format!("{content}/challenges/ticket-sale.toml"))?;
-//! let challenge = Challenge::from_toml("ticket-sale", &file)?;
+//! let file = std::fs::read_to_string(format!("{content}/design-challenges/ticket-sale.toml"))?;
+//! let challenge = DesignChallenge::from_toml("ticket-sale", &file)?;
 //!
 //! let stage = 0;
 //! let result = grade(&challenge, stage, &challenge.design, &mut |_progress| {})?;
@@ -25,8 +25,8 @@
 //!
 //! # Code map
 //!
-//! - A `Challenge` (`challenge.rs`) is parsed from one file in `content/challenges/`, and
-//!   `rules.rs` defines what the reader can't change.
+//! - A `DesignChallenge` (`challenge.rs`) is parsed from one file in `content/design-challenges/`,
+//!   and `rules.rs` defines what the reader can't change.
 //! - `hazard.rs` derives faults from the reader's design, `probes/` derives the small tests that
 //!   every last stage gets, and `timers.rs` says how long to wait for leftover work.
 //! - `grade/` runs a stage's tests until one fails, and `grade/diagnosis/` explains that failure.
@@ -39,8 +39,8 @@
 //!
 //! # Invariants
 //!
-//! - Challenges are data. `src/apps/prerender/challenges.rs` validates each one and embeds it in
-//!   its own page.
+//! - Challenges are data. `src/apps/prerender/design_challenges.rs` validates each one and embeds
+//!   it in its own page.
 //! - A grade depends on what happened in the runs, never on which components are present.
 //! - An explanation starts with its cause, and blames only what the request or its workers waited
 //!   for. Each `Remedy` that it recommends is a change that can be applied to the design, and is

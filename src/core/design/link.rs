@@ -10,7 +10,7 @@ use miniz_oxide::{
     inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit},
 };
 
-use crate::Challenge;
+use crate::DesignChallenge;
 
 /// Increment this when an older release would misread new payloads.
 const VERSION: u8 = 1;
@@ -89,7 +89,10 @@ pub fn encode_file(text: &str, stage: usize) -> Result<String, Error> {
 /// # Errors
 ///
 /// Fails if the payload is unreadable or the design is invalid.
-pub fn decode(payload: &str, challenge: Option<&Challenge>) -> Result<(Experiment, usize), Error> {
+pub fn decode(
+    payload: &str,
+    challenge: Option<&DesignChallenge>,
+) -> Result<(Experiment, usize), Error> {
     let bytes = unpack(payload)?;
     let [VERSION, stage, file @ ..] = bytes.as_slice() else {
         return Err(Error::UnknownVersion);
@@ -118,12 +121,12 @@ fn parse_experiment(file: &[u8]) -> Option<Experiment> {
 }
 
 /// Like [`decode`], but for a file that `lab simulate` reads. A challenge uses only its design,
-/// which still has any values that the challenge [overrides](Challenge::override_notice).
+/// which still has any values that the challenge [overrides](DesignChallenge::override_notice).
 ///
 /// # Errors
 ///
 /// Fails if the file is too large or the design is invalid.
-pub fn import(text: &str, challenge: Option<&Challenge>) -> Result<Experiment, Error> {
+pub fn import(text: &str, challenge: Option<&DesignChallenge>) -> Result<Experiment, Error> {
     if text.len() > MAX_FILE_BYTES {
         return Err(Error::TooLarge);
     }

@@ -3,7 +3,7 @@
 use hb_service_sim::{BrokerKind, Design};
 use serde::{Deserialize, Serialize};
 
-use crate::{Challenge, text::count};
+use crate::{DesignChallenge, text::count};
 
 /// How many cache entries [`Prices::cache_memory`] pays for.
 const ENTRIES_PER_MEMORY_UNIT: u64 = 1_000;
@@ -107,7 +107,7 @@ impl Prices {
     }
 }
 
-impl Challenge {
+impl DesignChallenge {
     /// Prices the components that the reader runs.
     pub fn bill(&self, design: &Design) -> Bill {
         let mut bill = self.prices.bill(design);

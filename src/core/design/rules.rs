@@ -13,7 +13,7 @@ use hb_theory::Micros;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use crate::{
-    Challenge,
+    DesignChallenge,
     walk::{self, component_of},
 };
 
@@ -84,7 +84,7 @@ impl Default for Rules {
     }
 }
 
-impl Challenge {
+impl DesignChallenge {
     /// Returns whether someone else runs this component, so that it's free and can't be changed.
     pub fn is_external(&self, component: &str) -> bool {
         self.rules.external.iter().any(|name| name == component)

@@ -22,7 +22,7 @@ pub enum AssignmentKind {
     /// Reading a worked design.
     Design,
     /// Attempting a design challenge.
-    Challenge,
+    DesignChallenge,
     /// Answering an interview question.
     Question,
     /// Solving a coding exercise.
@@ -33,7 +33,7 @@ pub enum AssignmentKind {
 const PREFIXES: [(AssignmentKind, &str); 5] = [
     (AssignmentKind::Lesson, "lesson"),
     (AssignmentKind::Design, "design"),
-    (AssignmentKind::Challenge, "build"),
+    (AssignmentKind::DesignChallenge, "build"),
     (AssignmentKind::Question, "question"),
     (AssignmentKind::Exercise, "code"),
 ];
@@ -47,7 +47,7 @@ impl AssignmentKind {
             Self::Section => "Section",
             Self::Lesson => "Lesson",
             Self::Design => "Worked design",
-            Self::Challenge => "Design challenge",
+            Self::DesignChallenge => "Design challenge",
             Self::Question => "Question",
             Self::Exercise => "Coding exercise",
         }
@@ -138,7 +138,7 @@ impl Document {
                 .as_section()
                 .is_some_and(|(chapter, anchor)| self.is_section_read(chapter, anchor)),
             AssignmentKind::Lesson => self.is_lesson_finished(id),
-            AssignmentKind::Challenge => self.designs.get(id).is_some(),
+            AssignmentKind::DesignChallenge => self.designs.get(id).is_some(),
             AssignmentKind::Question => {
                 self.review_history(&format!("question/{id}")).and_then(Answers::last).is_some()
             }

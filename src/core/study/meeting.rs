@@ -126,7 +126,7 @@ impl Meeting {
             Demo::Run(_) => None,
         });
         let challenge =
-            self.challenge.iter().map(|id| Assignment::new(AssignmentKind::Challenge, id));
+            self.challenge.iter().map(|id| Assignment::new(AssignmentKind::DesignChallenge, id));
 
         let mut all = self.assigned();
         append(&mut all, lessons.chain(challenge).map(Some), usize::MAX);

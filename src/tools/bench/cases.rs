@@ -3,7 +3,7 @@
 use std::error::Error;
 use std::hint::black_box;
 
-use hb_design::Challenge;
+use hb_design::DesignChallenge;
 use hb_labs::raft::{self, Raft, params};
 use hb_service_sim::{Experiment, Scope};
 use hb_sim::model_check::{CheckStatus, Limits};
@@ -183,8 +183,8 @@ fn timed(work: impl FnOnce() -> u64) -> Measurement {
 
 /// Grades the first reference solution of a stage, counting from 1.
 fn grading(stage: u64) -> Result<Measurement> {
-    let file = include_str!("../../../content/challenges/ticket-sale.toml");
-    let challenge = Challenge::from_toml("ticket-sale", file)?;
+    let file = include_str!("../../../content/design-challenges/ticket-sale.toml");
+    let challenge = DesignChallenge::from_toml("ticket-sale", file)?;
     let stage = usize::try_from(stage - 1)?;
     let design = &challenge.stages[stage].solutions[0].design;
 

@@ -4,7 +4,7 @@ use std::pin::Pin;
 use std::sync::Arc;
 
 use hb_components::site::design_url::SANDBOX;
-use hb_design::{Challenge, comparison::Comparison, link};
+use hb_design::{DesignChallenge, comparison::Comparison, link};
 use hb_service_sim::Experiment;
 use leptos::prelude::*;
 use serde::{Deserialize, Serialize};
@@ -19,7 +19,7 @@ use crate::{comparison, share};
 #[derive(Debug, Serialize, Deserialize)]
 pub enum Start {
     /// A challenge, with its starting design.
-    Challenge(Box<Challenge>),
+    DesignChallenge(Box<DesignChallenge>),
     /// The sandbox, with this experiment.
     Sandbox(Box<Experiment>),
     /// A figure in a worked design. It shares the editor's chunk, because code that two chunks use
@@ -28,7 +28,7 @@ pub enum Start {
 }
 
 /// The type of [`link::import`].
-pub type ImportFn = fn(&str, Option<&Challenge>) -> Result<Experiment, link::Error>;
+pub type ImportFn = fn(&str, Option<&DesignChallenge>) -> Result<Experiment, link::Error>;
 
 /// Resolves to the function that imports a file, or to `None` if its chunk fails to load.
 pub type ImportFuture = Pin<Box<dyn Future<Output = Option<ImportFn>>>>;
@@ -42,7 +42,7 @@ pub fn view(start: &str) -> AnyView {
     // Links are read by way of a JSON value too, so both share one copy of serde's code.
     let start = serde_json::from_str(start).and_then(serde_json::from_value);
     let editor = match start {
-        Ok(Start::Challenge(challenge)) => {
+        Ok(Start::DesignChallenge(challenge)) => {
             let experiment =
                 Experiment { design: challenge.design.clone(), ..Experiment::default() };
             Editor::new(Some(Arc::from(challenge)), experiment)

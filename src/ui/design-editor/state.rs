@@ -4,10 +4,10 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use hb_components::reactive::shared::Shared;
-use hb_design::Challenge;
+use hb_design::DesignChallenge;
 use hb_design::edit::{Draft, Edit, History, Selection};
-use hb_service_sim::{Design, Error, Experiment};
 use hb_service_lab::Recording;
+use hb_service_sim::{Design, Error, Experiment};
 use hb_sim::Micros;
 use leptos::prelude::*;
 
@@ -40,7 +40,7 @@ pub struct Overlay {
 /// A handle to the editor's state.
 #[derive(Clone, Copy, Debug)]
 pub struct Editor {
-    challenge: StoredValue<Option<Arc<Challenge>>>,
+    challenge: StoredValue<Option<Arc<DesignChallenge>>>,
     pub(crate) history: RwSignal<History>,
     /// The index of the challenge's current stage.
     pub stage: RwSignal<usize>,
@@ -66,7 +66,7 @@ pub struct Editor {
 
 impl Editor {
     /// Creates the state of a challenge or, without one, of the sandbox.
-    pub fn new(challenge: Option<Arc<Challenge>>, experiment: Experiment) -> Self {
+    pub fn new(challenge: Option<Arc<DesignChallenge>>, experiment: Experiment) -> Self {
         let history = RwSignal::new(History::new(experiment));
         Self {
             challenge: StoredValue::new(challenge),
@@ -85,7 +85,7 @@ impl Editor {
     }
 
     /// Returns the challenge, or `None` in the sandbox.
-    pub fn challenge(self) -> Option<Arc<Challenge>> {
+    pub fn challenge(self) -> Option<Arc<DesignChallenge>> {
         self.challenge.get_value()
     }
 

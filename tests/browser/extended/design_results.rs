@@ -1,7 +1,7 @@
 //! Tests for running a design: its results, the charts, and the debrief.
 
 use fantoccini::key::Key;
-use hb_design::{Challenge, link};
+use hb_design::{DesignChallenge, link};
 use hb_sim::Micros;
 
 use super::accessibility::{ALL_RULES, expect_no_violations};
@@ -12,9 +12,9 @@ const PAGE: &str = "/design/ticket-sale/";
 const RUN: &str = "[data-command=run]:enabled";
 const HEADLINE: &str = ".result-headline";
 
-fn challenge() -> Challenge {
-    let text = include_str!("../../../content/challenges/ticket-sale.toml");
-    Challenge::from_toml("ticket-sale", text).unwrap()
+fn challenge() -> DesignChallenge {
+    let text = include_str!("../../../content/design-challenges/ticket-sale.toml");
+    DesignChallenge::from_toml("ticket-sale", text).unwrap()
 }
 
 /// Links to a sandbox in which writers race for one key.

@@ -1,7 +1,7 @@
 //! Tests for how the design editor loads, and for saving, sharing, and comparing designs.
 
 use hb_components::dom::url_codec;
-use hb_design::{Challenge, link};
+use hb_design::{DesignChallenge, link};
 use hb_service_sim::{Arrivals, Experiment, FaultKind};
 use hb_study::{Document, Meeting};
 use serde_json::json;
@@ -22,8 +22,12 @@ const KEEP: &str = "[data-command=keep-shared]";
 const HAS_EDITOR_CHUNK: &str =
     "performance.getEntriesByType('resource').some(entry => entry.name.includes('labs-editor-'))";
 
-fn challenge() -> Challenge {
-    Challenge::from_toml(ID, include_str!("../../../content/challenges/ticket-sale.toml")).unwrap()
+fn challenge() -> DesignChallenge {
+    DesignChallenge::from_toml(
+        ID,
+        include_str!("../../../content/design-challenges/ticket-sale.toml"),
+    )
+    .unwrap()
 }
 
 /// Encodes the starting design with a number of instances that tells it apart from others.

@@ -126,7 +126,7 @@ fn suggests_fix_for_unknown_concept() {
 
 #[test]
 fn links_only_to_existing_design_challenges() {
-    let file = ("challenges/news-feed.toml", "", "order = 1");
+    let file = ("design-challenges/news-feed.toml", "", "order = 1");
     let book = build_ok(&[file, (WORDS, "clocks.md#counters", "design:news-feed")]);
     assert!(serde_json::to_string(&book.chapters).unwrap().contains("design/news-feed/"));
     check(

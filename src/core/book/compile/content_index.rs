@@ -60,7 +60,7 @@ const RESERVED_SLUGS: [&str; 20] = [
 const EXPECTED_FILES_HELP: &str = "content/ may contain book.toml, syllabus.toml, aliases.toml, \
     sources.toml, chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, \
     lessons/*.toml, tasks/*.toml, lab-flashcards/*.toml, courses/*.toml, worked-designs/*.md, \
-    simulations/*.toml, challenges/*.toml, exercises/*, designs/*, listings/*.py, figures/*.svg, \
+    simulations/*.toml, design-challenges/*.toml, exercises/*, designs/*, listings/*.py, figures/*.svg, \
     and figures/*.toml";
 
 /// The content files, grouped by role.
@@ -76,7 +76,7 @@ pub(super) struct ContentIndex<'a> {
     figures: BTreeMap<&'a str, &'a SourceFile>,
     listings: BTreeMap<&'a str, &'a SourceFile>,
     /// The design challenges. The prerenderer parses them, because that needs the simulator.
-    challenges: BTreeMap<&'a str, &'a SourceFile>,
+    design_challenges: BTreeMap<&'a str, &'a SourceFile>,
     /// The coding exercises, which the prerenderer parses too.
     exercises: BTreeMap<&'a str, &'a SourceFile>,
     /// The standalone pages, by slug.
@@ -173,7 +173,9 @@ impl<'a> ContentIndex<'a> {
             ("formulas", Some((slug, "toml"))) => insert(&mut self.formulas, slug, file),
             ("figures", Some((_, "svg" | "toml"))) => insert(&mut self.figures, name, file),
             ("listings", Some((_, "py"))) => insert(&mut self.listings, name, file),
-            ("challenges", Some((id, "toml"))) => insert(&mut self.challenges, id, file),
+            ("design-challenges", Some((id, "toml"))) => {
+                insert(&mut self.design_challenges, id, file)
+            }
             ("exercises", _) => {
                 if let Some(id) = name.strip_suffix("/exercise.toml") {
                     insert(&mut self.exercises, id, file);
@@ -191,7 +193,7 @@ impl<'a> ContentIndex<'a> {
             &self.chapters,
             &self.figures,
             &self.pages,
-            &self.challenges,
+            &self.design_challenges,
             &self.exercises,
             &self.worked_designs,
             &self.lessons,
@@ -304,7 +306,7 @@ impl<'a> ContentIndex<'a> {
             listings: listings.collect(),
             pages: self.pages.keys().copied().chain(BUILT_IN_PAGES).collect(),
             chapters,
-            challenges: self.challenges.keys().copied().collect(),
+            design_challenges: self.design_challenges.keys().copied().collect(),
             exercises: self.exercises.keys().copied().collect(),
             concepts: context::collect_concepts(drafts, problems),
         }

@@ -31,7 +31,7 @@ pub(super) struct BuildContext<'a> {
     /// The slugs of the worked designs.
     pub(super) worked_designs: BTreeSet<&'a str>,
     /// The IDs of the design challenges.
-    pub(super) challenges: Vec<&'a str>,
+    pub(super) design_challenges: Vec<&'a str>,
     /// The IDs of the coding exercises.
     pub(super) exercises: Vec<&'a str>,
     /// The concepts of all chapters, or `None` if any front matter could not be parsed.

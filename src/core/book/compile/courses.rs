@@ -231,7 +231,7 @@ impl<'a> Parser<'a, '_> {
             AssignmentKind::Design => {
                 ("worked design", ctx.worked_designs.iter().copied().collect())
             }
-            AssignmentKind::Challenge => ("design challenge", ctx.challenges.clone()),
+            AssignmentKind::DesignChallenge => ("design challenge", ctx.design_challenges.clone()),
             AssignmentKind::Exercise => ("coding exercise", ctx.exercises.clone()),
             AssignmentKind::Question => {
                 let questions =

@@ -70,10 +70,14 @@ impl<'a> Writer<'a> {
 
     /// Returns whether a design challenge exists, and reports it at `target` if not.
     pub(super) fn check_challenge(&self, id: &str, target: &SourceText<'a>) -> bool {
-        let is_known = self.ctx.challenges.contains(&id);
+        let is_known = self.ctx.design_challenges.contains(&id);
         if !is_known {
             let message = format!("unknown design challenge `{id}`");
-            self.report_link(target, &message, &hint("challenges", id, &self.ctx.challenges));
+            self.report_link(
+                target,
+                &message,
+                &hint("challenges", id, &self.ctx.design_challenges),
+            );
         }
         is_known
     }

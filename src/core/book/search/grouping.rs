@@ -92,7 +92,9 @@ impl<'a> Matches<'a> {
         groups.sort_by_key(|group| match group.kind {
             Kind::Lab if requests_lab => Precedence::RequestedLab,
             Kind::Section | Kind::Term if names_best(group.kind) => Precedence::Named,
-            Kind::Exercise | Kind::Challenge if names_best(group.kind) => Precedence::NamedPractice,
+            Kind::Exercise | Kind::DesignChallenge if names_best(group.kind) => {
+                Precedence::NamedPractice
+            }
             kind if names_secondary && is_secondary(kind) => Precedence::Named,
             _ => Precedence::Other,
         });

@@ -58,7 +58,7 @@ pub enum Kind {
     /// A coding exercise.
     Exercise,
     /// A design challenge.
-    Challenge,
+    DesignChallenge,
     /// A glossary term.
     Term,
     /// A core question with its answer.
@@ -75,7 +75,7 @@ impl Kind {
         Self::Section,
         Self::Lab,
         Self::Exercise,
-        Self::Challenge,
+        Self::DesignChallenge,
         Self::Term,
         Self::CoreQuestion,
         Self::Scenario,

@@ -25,7 +25,7 @@ pub use self::{
     history::History,
     panel::{Command, Control, Item, Panel, Section, Setting},
 };
-use crate::{Bill, Challenge, Prices, Tier};
+use crate::{Bill, DesignChallenge, Prices, Tier};
 
 /// The part of an experiment that is being configured.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -124,8 +124,8 @@ pub enum Recovery {
 #[derive(Clone, Copy, Debug)]
 pub struct Draft<'a> {
     /// The challenge, or `None` in the sandbox.
-    pub challenge: Option<&'a Challenge>,
-    /// A valid experiment, with the challenge's [physics](Challenge::apply_physics) applied.
+    pub challenge: Option<&'a DesignChallenge>,
+    /// A valid experiment, with the challenge's [physics](DesignChallenge::apply_physics) applied.
     pub experiment: &'a Experiment,
 }
 

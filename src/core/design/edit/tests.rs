@@ -21,8 +21,11 @@ fn files(directory: &str) -> Vec<(String, String)> {
     files
 }
 
-static CHALLENGES: LazyLock<Vec<Challenge>> = LazyLock::new(|| {
-    files("challenges").iter().map(|(id, text)| Challenge::from_toml(id, text).unwrap()).collect()
+static CHALLENGES: LazyLock<Vec<DesignChallenge>> = LazyLock::new(|| {
+    files("design-challenges")
+        .iter()
+        .map(|(id, text)| DesignChallenge::from_toml(id, text).unwrap())
+        .collect()
 });
 static EXAMPLES: LazyLock<Vec<Session>> =
     LazyLock::new(|| files("designs").iter().map(|(_, text)| Session::sandbox(text)).collect());
@@ -30,13 +33,13 @@ static EXAMPLES: LazyLock<Vec<Session>> =
 /// A simulated reader, who edits an experiment through its panels.
 #[derive(Clone)]
 struct Session {
-    challenge: Option<&'static Challenge>,
+    challenge: Option<&'static DesignChallenge>,
     experiment: Experiment,
     selection: Selection,
 }
 
 impl Session {
-    fn new(challenge: &'static Challenge, design: &Design) -> Self {
+    fn new(challenge: &'static DesignChallenge, design: &Design) -> Self {
         let experiment = Experiment { design: design.clone(), ..Experiment::default() };
         Self { challenge: Some(challenge), experiment, selection: Selection::Overview }
     }

@@ -11,7 +11,7 @@ use super::{
     run::{Conditions, Finding, FinishedRun},
 };
 use crate::{
-    Challenge, Check, Requirement, Stage,
+    Check, DesignChallenge, Requirement, Stage,
     job::run_to_end,
     probes::{Probe, probes},
     text::{count, sentence},
@@ -84,7 +84,7 @@ impl<'a> Suite<'a> {
     }
 }
 
-impl Challenge {
+impl DesignChallenge {
     /// Lists what the stage with this index checks: its requirements, the failures that it must
     /// survive, the earlier stages, and in the last stage, the probes.
     ///
@@ -200,9 +200,9 @@ impl Challenge {
 ///
 /// # Errors
 ///
-/// Fails if there is no such stage, or if the design [breaks a rule](Challenge::check).
+/// Fails if there is no such stage, or if the design [breaks a rule](DesignChallenge::check).
 pub fn grade(
-    challenge: &Challenge,
+    challenge: &DesignChallenge,
     stage: usize,
     design: &Design,
     progress: &mut dyn FnMut(f64),
@@ -216,7 +216,7 @@ pub fn grade(
 ///
 /// Fails in the same cases as [`grade`], and if there are no seeds.
 pub fn grade_on_seeds(
-    challenge: &Challenge,
+    challenge: &DesignChallenge,
     stage: usize,
     design: &Design,
     seeds: &[u64],
@@ -255,7 +255,7 @@ pub fn grade_on_seeds(
 
 /// Runs trials, and reports progress through them.
 struct Grader<'a> {
-    challenge: &'a Challenge,
+    challenge: &'a DesignChallenge,
     progress: &'a mut dyn FnMut(f64),
     /// The simulations so far, including repeats, so this can exceed `total`.
     finished: usize,
@@ -424,7 +424,7 @@ fn headline(trial: &Trial<'_>, findings: &[(&Requirement, Finding<'_>)], worst: 
 }
 
 fn finished_run<'a>(
-    challenge: &'a Challenge,
+    challenge: &'a DesignChallenge,
     trial: &'a Trial<'_>,
     simulation: &'a Simulation,
 ) -> FinishedRun<'a> {

@@ -27,8 +27,8 @@ pub const SEEDS: [u64; 3] = [1, 2, 3];
 pub struct Grade {
     /// The result in a sentence, such as “Fast enough, but 37 seats were sold twice.”
     pub headline: String,
-    /// One verdict for each of the stage's [criteria](crate::Challenge::criteria), in order. Those
-    /// of its requirements come from its main test.
+    /// One verdict for each of the stage's [criteria](crate::DesignChallenge::criteria), in order.
+    /// Those of its requirements come from its main test.
     pub verdicts: Vec<Verdict>,
     /// The index of the failed verdict that the headline is about.
     pub worst: Option<usize>,

@@ -14,7 +14,7 @@ use hb_service_sim::{Arrivals, BrokerKind, Design, Experiment, Fault, Traffic, W
 use hb_theory::Micros;
 
 use crate::{
-    Challenge, Check, Requirement,
+    Check, DesignChallenge, Requirement,
     hazard::HazardRun,
     walk::{self, Component},
 };
@@ -46,7 +46,7 @@ pub(crate) struct Probe {
 }
 
 /// Lists the probes for a design that has had the challenge's rules applied.
-pub(crate) fn probes(challenge: &Challenge, design: &Design) -> Vec<Probe> {
+pub(crate) fn probes(challenge: &DesignChallenge, design: &Design) -> Vec<Probe> {
     let planner = Planner::new(challenge, design);
     let probe = |label: &str, runs| Probe { label: label.to_owned(), runs };
     vec![
@@ -130,7 +130,7 @@ fn pace_logs(mut design: Design) -> Design {
 
 /// Builds the runs of each probe for one design.
 struct Planner<'a> {
-    challenge: &'a Challenge,
+    challenge: &'a DesignChallenge,
     design: &'a Design,
     /// Every kind of request that the challenge's clients send.
     entries: Vec<Entry<'a>>,
@@ -139,7 +139,7 @@ struct Planner<'a> {
 }
 
 impl<'a> Planner<'a> {
-    fn new(challenge: &'a Challenge, design: &'a Design) -> Self {
+    fn new(challenge: &'a DesignChallenge, design: &'a Design) -> Self {
         let mut entries = Vec::new();
         for client in &challenge.design.clients {
             let names = client.endpoints.iter().map(|endpoint| Some(endpoint.name.as_str()));

@@ -6,7 +6,7 @@ use hb_service_sim::Design;
 use serde::Deserialize;
 
 use super::{challenge, directory, fixture, grade};
-use crate::{Action, Challenge, Changes, Evidence, Remedy};
+use crate::{Action, Changes, DesignChallenge, Evidence, Remedy};
 
 /// Fixing one bottleneck can expose another, but advice must not go on forever.
 const MAX_ROUNDS: usize = 4;
@@ -35,7 +35,7 @@ struct Case {
 
 impl Case {
     /// Returns its design, and its challenge with only the requirement that it fails.
-    fn load(&self) -> (Challenge, Design) {
+    fn load(&self) -> (DesignChallenge, Design) {
         let mut challenge = challenge(&self.challenge);
         let design = challenge.variant(self.extends.as_deref(), &self.changes).unwrap();
 
@@ -71,12 +71,12 @@ impl Case {
 }
 
 /// Returns the evidence against a design, if it fails the challenge's only requirement.
-fn failure(challenge: &Challenge, design: &Design) -> Option<Evidence> {
+fn failure(challenge: &DesignChallenge, design: &Design) -> Option<Evidence> {
     grade(challenge, 0, design).verdicts.swap_remove(0).evidence
 }
 
 /// Applies a remedy, and then the first remedy of each new failure, until the design passes.
-fn follow(challenge: &Challenge, design: &Design, remedy: &Remedy) -> Result<(), String> {
+fn follow(challenge: &DesignChallenge, design: &Design, remedy: &Remedy) -> Result<(), String> {
     let mut design = challenge.prepare(design).unwrap();
     let mut remedy = remedy.clone();
     let mut history = Vec::new();

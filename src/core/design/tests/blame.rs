@@ -6,14 +6,14 @@ use hb_service_sim::{Arrivals, Design, Keys, Scope};
 use hb_theory::{Micros, Random};
 
 use super::{challenge, grade, variant};
-use crate::{Challenge, Check, Grade, walk};
+use crate::{Check, DesignChallenge, Grade, walk};
 
 /// Enough generated designs for each component to be the bottleneck in at least one.
 const DESIGNS: usize = 60;
 
 /// Generates a URL shortener. Its clicks can go through a queue, and its lookups through a cache
 /// and another service.
-fn generate(challenge: &Challenge, random: &mut Random) -> Design {
+fn generate(challenge: &DesignChallenge, random: &mut Random) -> Design {
     let mut pick = |options: &[&'static str]| {
         options[hb_theory::cast::<usize>(random.below(options.len() as u64))]
     };
@@ -55,7 +55,7 @@ fn double(design: &mut Design, component: &str) {
 }
 
 /// Returns the URL shortener with a short burst of redirects, and only their latency as a target.
-fn overloaded_shortener() -> Challenge {
+fn overloaded_shortener() -> DesignChallenge {
     let mut challenge = challenge("url-shortener");
     let stage = &mut challenge.stages[0];
     stage.requirements.retain(|requirement| {

@@ -7,13 +7,13 @@ use hb_theory::Micros;
 use serde::Deserialize;
 
 use super::{challenge, challenges, fixture, grade, grade_on, ids};
-use crate::{Challenge, Changes, Check, Grade, MAX_INSTANCES, SEEDS, Stage, Status, walk};
+use crate::{Changes, Check, DesignChallenge, Grade, MAX_INSTANCES, SEEDS, Stage, Status, walk};
 
 /// A seed that grading doesn't use. Never tune a challenge on it.
 const HELD_OUT_SEED: u64 = 90_001;
 
 /// Runs a check on every stage, and fails with all of its complaints.
-fn check_stages(check: impl Fn(&Challenge, usize, &Stage) -> Option<String>) {
+fn check_stages(check: impl Fn(&DesignChallenge, usize, &Stage) -> Option<String>) {
     let mut complaints = Vec::new();
     for challenge in challenges() {
         for (index, stage) in challenge.stages.iter().enumerate() {
@@ -177,7 +177,7 @@ fn buying_the_maximum_of_everything_fails() {
 fn challenges_survive_json_and_physics_is_idempotent() {
     for challenge in challenges() {
         let json = serde_json::to_string(&challenge).unwrap();
-        assert_eq!(serde_json::from_str::<Challenge>(&json).unwrap(), challenge);
+        assert_eq!(serde_json::from_str::<DesignChallenge>(&json).unwrap(), challenge);
 
         for solution in challenge.stages.iter().flat_map(|stage| &stage.solutions) {
             assert_eq!(challenge.prepare(&solution.design).unwrap(), solution.design);
@@ -220,7 +220,7 @@ impl Attempt {
     }
 }
 
-fn stage_index(challenge: &Challenge, id: &str) -> usize {
+fn stage_index(challenge: &DesignChallenge, id: &str) -> usize {
     challenge.stages.iter().position(|stage| stage.id == id).unwrap()
 }
 

@@ -1,4 +1,4 @@
-//! Tests that use the files in `content/challenges/`.
+//! Tests that use the files in `content/design-challenges/`.
 
 mod advice;
 mod blame;
@@ -14,22 +14,22 @@ use std::{
 
 use hb_service_sim::Design;
 
-use crate::{Challenge, Grade, grade_on_seeds};
+use crate::{DesignChallenge, Grade, grade_on_seeds};
 
 fn directory() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../content/challenges")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../content/design-challenges")
 }
 
 fn source(id: &str) -> String {
     fs::read_to_string(directory().join(format!("{id}.toml"))).unwrap()
 }
 
-fn challenge(id: &str) -> Challenge {
-    Challenge::from_toml(id, &source(id)).unwrap_or_else(|error| panic!("{id}: {error}"))
+fn challenge(id: &str) -> DesignChallenge {
+    DesignChallenge::from_toml(id, &source(id)).unwrap_or_else(|error| panic!("{id}: {error}"))
 }
 
 /// Returns every challenge in the book.
-pub(crate) fn challenges() -> impl Iterator<Item = Challenge> {
+pub(crate) fn challenges() -> impl Iterator<Item = DesignChallenge> {
     let mut ids: Vec<_> = ids(&directory()).collect();
     ids.sort();
     ids.into_iter().map(|id| challenge(&id))
@@ -46,16 +46,16 @@ fn ids(directory: &Path) -> impl Iterator<Item = String> + use<> {
     paths.map(|path| path.file_stem().unwrap().to_str().unwrap().to_owned())
 }
 
-fn variant(challenge: &Challenge, base: Option<&str>, changes: &str) -> Design {
+fn variant(challenge: &DesignChallenge, base: Option<&str>, changes: &str) -> Design {
     challenge.variant(base, &toml::from_str(changes).unwrap()).unwrap()
 }
 
 /// Grades on one seed, which is enough for all but the reference solutions.
-fn grade(challenge: &Challenge, stage: usize, design: &Design) -> Grade {
+fn grade(challenge: &DesignChallenge, stage: usize, design: &Design) -> Grade {
     grade_on(challenge, stage, design, &crate::SEEDS[..1])
 }
 
-fn grade_on(challenge: &Challenge, stage: usize, design: &Design, seeds: &[u64]) -> Grade {
+fn grade_on(challenge: &DesignChallenge, stage: usize, design: &Design, seeds: &[u64]) -> Grade {
     grade_on_seeds(challenge, stage, design, seeds, &mut |_| ())
         .unwrap_or_else(|error| panic!("{}: {error}", challenge.id))
 }

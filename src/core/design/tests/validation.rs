@@ -3,7 +3,7 @@
 use hb_service_sim::Experiment;
 
 use super::{challenge, source, variant};
-use crate::{Challenge, link};
+use crate::{DesignChallenge, link};
 
 #[test]
 fn file_errors_have_a_line_and_advice() {
@@ -23,7 +23,8 @@ fn file_errors_have_a_line_and_advice() {
         ("checkout.instances = 6", "checkout.instanecs = 6", "unknown field"),
         ("\"late-responses\"", "\"reordering\"", "only happen to a broker"),
     ] {
-        let error = Challenge::from_toml("payments", &text.replacen(from, to, 1)).unwrap_err();
+        let error =
+            DesignChallenge::from_toml("payments", &text.replacen(from, to, 1)).unwrap_err();
 
         let line = text.lines().position(|line| line.contains(from)).unwrap() + 1;
         assert!(error.message.contains(advice), "{error}");

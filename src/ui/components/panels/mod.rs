@@ -3,12 +3,12 @@
 pub mod action_list;
 pub mod batch_jobs;
 pub mod batch_panel;
-mod challenges;
 pub mod compare;
 pub mod event_log;
 pub mod export;
 pub mod guide;
 pub mod invariant_list;
+mod lab_challenges;
 pub mod last_run;
 pub mod model_check_panel;
 pub mod predictions;

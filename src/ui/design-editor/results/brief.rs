@@ -3,7 +3,7 @@
 use hb_components::draw::shape::{Shape, html};
 use hb_components::hydrate::control_group::ControlGroup;
 use hb_design::{
-    Bill, Challenge, HAZARD_LATENCY_LIMIT, Hazard, Prices, RECOVERY, SEEDS, Stage, Status,
+    Bill, DesignChallenge, HAZARD_LATENCY_LIMIT, Hazard, Prices, RECOVERY, SEEDS, Stage, Status,
     describe, dollars,
 };
 use hb_service_sim::display_name;
@@ -85,7 +85,7 @@ pub fn stage_picker(results: Results) -> AnyView {
 
 /// Renders a stage's task. The system's description leads the first stage, and is background in the
 /// others.
-fn stage(stage: &Stage, challenge: &Challenge, is_first: bool) -> Shape {
+fn stage(stage: &Stage, challenge: &DesignChallenge, is_first: bool) -> Shape {
     let system = &challenge.brief;
     let conditions = describe::traffic(&stage.workload, &challenge.key)
         .chain(stage.faults.iter().map(describe::stage_fault));

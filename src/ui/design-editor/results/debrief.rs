@@ -2,7 +2,7 @@
 
 use hb_components::draw::shape::{Shape, html};
 use hb_components::site::study_store;
-use hb_design::{Challenge, SelfCheck, differences};
+use hb_design::{DesignChallenge, SelfCheck, differences};
 use hb_sim::prose::as_sentence;
 use leptos::prelude::*;
 
@@ -116,7 +116,7 @@ fn change_list(changes: Vec<String>) -> Shape {
 }
 
 /// The debrief covers the whole challenge, so it's folded away until the last stage.
-fn takeaways(results: Results, challenge: &Challenge) -> Shape {
+fn takeaways(results: Results, challenge: &DesignChallenge) -> Shape {
     let questions = challenge.self_check.iter().map(|item| self_check(&challenge.id, item));
     let next_stage = results.next_stage_button();
     let is_last_stage = next_stage.is_none();

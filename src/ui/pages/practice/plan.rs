@@ -52,7 +52,7 @@ pub enum Kind {
     /// A chapter's main text.
     Read,
     /// A design challenge's first stage.
-    Challenge,
+    DesignChallenge,
     /// A worked design.
     Design,
     /// A mock interview.
@@ -69,7 +69,7 @@ impl Kind {
             Self::QuestionDrill => "Question drill",
             Self::Lesson => "Lesson",
             Self::Read => "Read the chapter",
-            Self::Challenge => "Design challenge",
+            Self::DesignChallenge => "Design challenge",
             Self::Design => "Worked design",
             Self::Mock => "Mock interview",
         }
@@ -220,9 +220,11 @@ impl Plan {
         };
         match task.kind {
             Kind::Flashcards | Kind::CheatSheets | Kind::Mock => task.kind.label(),
-            Kind::QuestionDrill | Kind::Lesson | Kind::Read | Kind::Challenge | Kind::Design => {
-                &task.title
-            }
+            Kind::QuestionDrill
+            | Kind::Lesson
+            | Kind::Read
+            | Kind::DesignChallenge
+            | Kind::Design => &task.title,
         }
     }
 }
@@ -446,7 +448,7 @@ impl<'a> Builder<'a> {
         let Some(id) = &problem.challenge else { return };
 
         self.add(Candidate {
-            kind: Kind::Challenge,
+            kind: Kind::DesignChallenge,
             key: format!("build/{id}"),
             chapter: None,
             title: problem.name.clone(),

@@ -162,7 +162,7 @@ fn group_label(kind: Kind) -> &'static str {
         Kind::Section => "Chapters and sections",
         Kind::Lab => "Labs",
         Kind::Exercise => "Coding exercises",
-        Kind::Challenge => "Design challenges",
+        Kind::DesignChallenge => "Design challenges",
         Kind::Term => "Terms",
         Kind::CoreQuestion => "Core questions",
         Kind::Scenario => "Scenarios",

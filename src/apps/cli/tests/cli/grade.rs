@@ -3,7 +3,7 @@
 use crate::helpers::{run_json, run_lab, stderr_text, temp_file};
 
 const TICKET_SALE: &str =
-    concat!(env!("CARGO_MANIFEST_DIR"), "/../../../content/challenges/ticket-sale.toml");
+    concat!(env!("CARGO_MANIFEST_DIR"), "/../../../content/design-challenges/ticket-sale.toml");
 
 #[test]
 fn grades_the_reference_solutions_by_default() {

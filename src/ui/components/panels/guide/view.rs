@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use super::{Guide, Step};
 use crate::dom::browser;
 use crate::hydrate::control_group::ControlGroup;
-use crate::panels::challenges::{ChallengeTask, is_solved};
+use crate::panels::lab_challenges::{LabChallengeTask, is_solved};
 use crate::panels::predictions::Question;
 
 /// The prompt for a run that came from a link or a file.
@@ -45,7 +45,7 @@ pub(crate) fn GuidePanel(guide: Guide) -> impl IntoView {
         let task = match step {
             Step::Explore(_) => return None,
             Step::Predict(prediction) => view! { <Question playback prediction /> }.into_any(),
-            Step::Solve(challenge) => view! { <ChallengeTask guide challenge /> }.into_any(),
+            Step::Solve(challenge) => view! { <LabChallengeTask guide challenge /> }.into_any(),
         };
         Some(view! {
             <h2>{step.title()}</h2>

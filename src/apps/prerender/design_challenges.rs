@@ -1,9 +1,10 @@
-//! Validates `content/challenges/`, and renders the challenges, the sandbox, and their index.
+//! Validates `content/design-challenges/`, and renders the challenges, the sandbox, and their
+//! index.
 
 use hb_book::search::{Document, Kind};
 use hb_book::{Book, Files, METHOD_CHAPTER, Markup, Page, Problem, WorkedDesign};
 use hb_components::site::design_url::{SANDBOX, design_url};
-use hb_design::{Challenge, link};
+use hb_design::{DesignChallenge, link};
 use hb_design_editor::mount::{self, Start};
 use hb_lab_runtime::render::render_to_string;
 use hb_pages::layout::chapter_url;
@@ -19,14 +20,15 @@ const SANDBOX_FILE: &str = "designs/sandbox.toml";
 const SANDBOX_TITLE: &str = "Design sandbox";
 const SANDBOX_DESCRIPTION: &str = "Build any system from services, caches, databases, \
     and queues. You choose the traffic and the faults.";
-const FORMAT_HELP: &str = "docs/challenges.md describes the format";
+const FORMAT_HELP: &str = "docs/design-challenges.md describes the format";
 
 /// Parses every challenge file. Returns the valid challenges in order, and the others' problems.
-pub fn parse(files: &Files) -> (Vec<Challenge>, Vec<Problem>) {
+pub fn parse(files: &Files) -> (Vec<DesignChallenge>, Vec<Problem>) {
     let mut challenges = Vec::new();
     let mut problems = Vec::new();
     for (path, bytes) in &files.0 {
-        let Some(id) = path.strip_prefix("challenges/").and_then(|name| name.strip_suffix(".toml"))
+        let Some(id) =
+            path.strip_prefix("design-challenges/").and_then(|name| name.strip_suffix(".toml"))
         else {
             continue;
         };
@@ -44,7 +46,7 @@ pub fn parse(files: &Files) -> (Vec<Challenge>, Vec<Problem>) {
             report(None, format!("the name `{id}` is reserved"), "rename the file");
             continue;
         }
-        match Challenge::from_toml(id, &String::from_utf8_lossy(bytes)) {
+        match DesignChallenge::from_toml(id, &String::from_utf8_lossy(bytes)) {
             Err(mut error) => report(error.line.take(), error.to_string(), FORMAT_HELP),
             Ok(challenge) => challenges.push(challenge),
         }
@@ -58,9 +60,13 @@ pub fn parse(files: &Files) -> (Vec<Challenge>, Vec<Problem>) {
 ///
 /// # Errors
 /// Returns an error if the sandbox's file is missing or invalid, or a design can't be serialized.
-pub fn add_pages(book: &mut Book, challenges: &[Challenge], files: &Files) -> Result<(), String> {
+pub fn add_pages(
+    book: &mut Book,
+    challenges: &[DesignChallenge],
+    files: &Files,
+) -> Result<(), String> {
     for challenge in challenges {
-        let start = Start::Challenge(Box::new(challenge.clone()));
+        let start = Start::DesignChallenge(Box::new(challenge.clone()));
         let editor = editor_page(&challenge.id, &challenge.title, &challenge.summary, &start)?;
         book.designs.push(editor);
         book.activity_documents.push(search_document(challenge));
@@ -93,12 +99,12 @@ fn add_sandbox(book: &mut Book, files: &Files) -> Result<(), String> {
 }
 
 /// Returns what search indexes of a challenge. Its hints and debrief would give away the solution.
-fn search_document(challenge: &Challenge) -> Document {
+fn search_document(challenge: &DesignChallenge) -> Document {
     let mut lines = vec![challenge.summary.as_str(), challenge.brief.as_str()];
     lines.extend(challenge.stages.iter().map(|stage| stage.title.as_str()));
 
     Document {
-        kind: Kind::Challenge,
+        kind: Kind::DesignChallenge,
         url: design_url(&challenge.id),
         title: challenge.title.clone(),
         parent: String::new(),
@@ -114,8 +120,8 @@ fn editor_page(id: &str, title: &str, description: &str, start: &Start) -> Resul
 }
 
 /// Renders a card for each problem. `hb_pages::read_marks` fills in the reader's progress.
-fn index(worked_designs: &[WorkedDesign], challenges: &[Challenge]) -> String {
-    let is_worked = |challenge: &Challenge| {
+fn index(worked_designs: &[WorkedDesign], challenges: &[DesignChallenge]) -> String {
+    let is_worked = |challenge: &DesignChallenge| {
         worked_designs.iter().any(|design| design.challenge.as_ref() == Some(&challenge.id))
     };
 
@@ -152,7 +158,10 @@ fn index(worked_designs: &[WorkedDesign], challenges: &[Challenge]) -> String {
 }
 
 /// Renders the card of a worked design, with a link to its challenge or else to the sandbox.
-fn worked_design_card(worked_design: &WorkedDesign, challenges: &[Challenge]) -> maud::Markup {
+fn worked_design_card(
+    worked_design: &WorkedDesign,
+    challenges: &[DesignChallenge],
+) -> maud::Markup {
     let card = &worked_design.page.card;
     let difficulty = worked_design.difficulty.label();
     let challenge =
@@ -181,7 +190,7 @@ fn worked_design_card(worked_design: &WorkedDesign, challenges: &[Challenge]) ->
     }
 }
 
-fn challenge_link(challenge: &Challenge) -> maud::Markup {
+fn challenge_link(challenge: &DesignChallenge) -> maud::Markup {
     html! {
         a href=(design_url(&challenge.id))
             data-challenge=(challenge.id)

@@ -1,4 +1,4 @@
-//! Challenges: goals that users try to reach in their own runs, checked by the engine.
+//! Lab challenges: goals that users try to reach in their own runs, checked by the engine.
 
 use leptos::prelude::*;
 
@@ -22,7 +22,10 @@ pub(super) fn is_solved(lab: &'static Lab, challenge: StoredValue<LabChallenge>)
 
 /// A challenge in progress. The run is checked whenever it changes.
 #[component]
-pub(super) fn ChallengeTask(guide: Guide, challenge: StoredValue<LabChallenge>) -> impl IntoView {
+pub(super) fn LabChallengeTask(
+    guide: Guide,
+    challenge: StoredValue<LabChallenge>,
+) -> impl IntoView {
     let playback = guide.playback;
     let shows_hint = RwSignal::new(false);
     let shows_solution = RwSignal::new(false);
