@@ -54,11 +54,11 @@ fn build_reports_every_invalid_challenge() {
 #[ignore = "slow: make ci"]
 fn build_rejects_a_simulation_that_the_text_does_not_show() {
     let mut files = content_with(&[]);
-    let file = files.0.get_mut("simulations/ticket-sale.toml").unwrap();
+    let file = files.0.get_mut("worked-design-simulations/ticket-sale.toml").unwrap();
     *file = str::from_utf8(file).unwrap().replace("id = \"race\"", "id = \"chase\"").into();
     let errors = hb_prerender::build(&files).unwrap_err();
     assert!(
-        errors.contains("simulations/ticket-sale.toml") && errors.contains("chase"),
+        errors.contains("worked-design-simulations/ticket-sale.toml") && errors.contains("chase"),
         "{errors}"
     );
 }
@@ -68,7 +68,7 @@ fn build_rejects_a_simulation_that_the_text_does_not_show() {
 fn worked_design_simulations_hold_on_their_own_seed_and_another() {
     let files = content_with(&[]);
     let files: Vec<_> =
-        files.0.iter().filter(|(path, _)| path.starts_with("simulations/")).collect();
+        files.0.iter().filter(|(path, _)| path.starts_with("worked-design-simulations/")).collect();
     assert!(!files.is_empty());
 
     for (path, bytes) in files {

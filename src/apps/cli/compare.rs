@@ -9,7 +9,8 @@ use crate::table::{aligned, indented};
 
 /// Run a worked design's figures, and check what they claim
 ///
-/// docs/worked-designs.md describes the format, and content/simulations/ has examples.
+/// docs/worked-designs.md describes the format, and content/worked-design-simulations/ has
+/// examples.
 #[derive(Debug, clap::Args)]
 #[command(verbatim_doc_comment)]
 pub struct Args {

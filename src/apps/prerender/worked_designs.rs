@@ -12,7 +12,7 @@ use hb_pages::{interview, text};
 use maud::html;
 
 fn path(slug: &str) -> String {
-    format!("content/simulations/{slug}.toml")
+    format!("content/worked-design-simulations/{slug}.toml")
 }
 
 /// Checks that the simulations file is valid, and has exactly the figures that the text shows.

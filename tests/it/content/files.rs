@@ -86,7 +86,7 @@ fn rejects_unexpected_files() {
     let help = "content/ may contain book.toml, syllabus.toml, aliases.toml, sources.toml, \
         chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, \
         lessons/*.toml, tasks/*.toml, lab-flashcards/*.toml, courses/*.toml, worked-designs/*.md, \
-        simulations/*.toml, design-challenges/*.toml, exercises/*, designs/*, listings/*.py, \
+        worked-design-simulations/*.toml, design-challenges/*.toml, exercises/*, designs/*, listings/*.py, \
         figures/*.svg, and figures/*.toml";
 
     check(

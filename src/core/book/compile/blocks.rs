@@ -115,7 +115,8 @@ fn parse_live_figure<'a>(
     }))
 }
 
-/// Parses the place of a worked design's simulation, which is defined in `content/simulations/`.
+/// Parses the place of a worked design's simulation, which is defined in
+/// `content/worked-design-simulations/`.
 fn parse_simulation<'a>(
     writer: &mut Writer<'a>,
     fence: &Fence<'a>,

@@ -60,7 +60,7 @@ const RESERVED_SLUGS: [&str; 20] = [
 const EXPECTED_FILES_HELP: &str = "content/ may contain book.toml, syllabus.toml, aliases.toml, \
     sources.toml, chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, \
     lessons/*.toml, tasks/*.toml, lab-flashcards/*.toml, courses/*.toml, worked-designs/*.md, \
-    simulations/*.toml, design-challenges/*.toml, exercises/*, designs/*, listings/*.py, figures/*.svg, \
+    worked-design-simulations/*.toml, design-challenges/*.toml, exercises/*, designs/*, listings/*.py, figures/*.svg, \
     and figures/*.toml";
 
 /// The content files, grouped by role.
@@ -164,7 +164,9 @@ impl<'a> ContentIndex<'a> {
             ("chapters", Some((slug, "md"))) => insert(&mut self.chapters, slug, file),
             ("pages", Some((slug, "md"))) => insert(&mut self.pages, slug, file),
             ("worked-designs", Some((slug, "md"))) => insert(&mut self.worked_designs, slug, file),
-            ("simulations", Some((slug, "toml"))) => insert(&mut self.simulations, slug, file),
+            ("worked-design-simulations", Some((slug, "toml"))) => {
+                insert(&mut self.simulations, slug, file)
+            }
             ("lessons", Some((slug, "toml"))) => insert(&mut self.lessons, slug, file),
             ("tasks", Some((lab, "toml"))) => insert(&mut self.tasks, lab, file),
             ("lab-flashcards", Some((lab, "toml"))) => insert(&mut self.lab_flashcards, lab, file),
