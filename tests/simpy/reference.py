@@ -307,5 +307,5 @@ def summarize(path):
 
 
 if __name__ == "__main__":
-    designs = pathlib.Path(__file__).resolve().parents[2] / "content/designs"
+    designs = pathlib.Path(__file__).resolve().parents[2] / "content/example-designs"
     print(json.dumps({name: summarize(designs / f"{name}.toml") for name in DESIGNS}, indent=2))

@@ -16,7 +16,7 @@ use crate::worked_designs;
 
 const DESCRIPTION: &str =
     "Read a complete interview answer, watch it run, and then build it yourself.";
-const SANDBOX_FILE: &str = "designs/sandbox.toml";
+const SANDBOX_FILE: &str = "example-designs/sandbox.toml";
 const SANDBOX_TITLE: &str = "Design sandbox";
 const SANDBOX_DESCRIPTION: &str = "Build any system from services, caches, databases, \
     and queues. You choose the traffic and the faults.";

@@ -173,7 +173,7 @@ mod tests {
 
     use super::*;
 
-    const FILE: &str = include_str!("../../../content/designs/sandbox.toml");
+    const FILE: &str = include_str!("../../../content/example-designs/sandbox.toml");
 
     fn sample() -> Experiment {
         import(FILE, None).unwrap()

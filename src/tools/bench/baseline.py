@@ -1,4 +1,4 @@
-"""Times content/designs/baseline.toml in SimPy, and prints the requests per CPU second."""
+"""Times content/example-designs/baseline.toml in SimPy, and prints the requests per CPU second."""
 
 import itertools
 import random

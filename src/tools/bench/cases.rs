@@ -198,7 +198,7 @@ fn services(requests: u64) -> Result<Measurement> {
     /// The baseline design's traffic, in requests per second.
     const RATE: u64 = 700;
 
-    let file = include_str!("../../../content/designs/baseline.toml");
+    let file = include_str!("../../../content/example-designs/baseline.toml");
     let mut experiment = Experiment::from_toml(file, &|_| Ok(Vec::new()))?;
     experiment.workload.duration = Micros::from_secs(requests.div_ceil(RATE));
 

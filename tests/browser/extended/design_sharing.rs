@@ -150,7 +150,7 @@ fn bad_links_and_files_are_explained_and_change_nothing() {
         for (file, message) in [
             ("design.'<img src=x>' = 1", "<img src=x>"),
             (&" ".repeat(link::MAX_FILE_BYTES + 1), "too large"),
-            (include_str!("../../../content/designs/baseline.toml"), "this challenge"),
+            (include_str!("../../../content/example-designs/baseline.toml"), "this challenge"),
         ] {
             choose_file(&session, "import", file).await;
             session.wait_for_text(ALERT, message).await;

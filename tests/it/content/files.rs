@@ -86,8 +86,8 @@ fn rejects_unexpected_files() {
     let help = "content/ may contain book.toml, syllabus.toml, aliases.toml, sources.toml, \
         chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, \
         lessons/*.toml, tasks/*.toml, lab-flashcards/*.toml, courses/*.toml, worked-designs/*.md, \
-        worked-design-simulations/*.toml, design-challenges/*.toml, exercises/*, designs/*, listings/*.py, \
-        figures/*.svg, and figures/*.toml";
+        worked-design-simulations/*.toml, design-challenges/*.toml, exercises/*, \
+        example-designs/*, listings/*.py, figures/*.svg, and figures/*.toml";
 
     check(
         &[("chapters/notes.txt", "", "‸x"), ("chapters/a.b.md", "", "‸x")],

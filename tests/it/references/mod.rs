@@ -120,9 +120,9 @@ fn search_to_end<P: hb_sim::protocol::Protocol>(
     search
 }
 
-/// Reads a file from `content/designs/`.
+/// Reads a file from `content/example-designs/`.
 fn design_file(name: &str) -> hb_service_sim::Experiment {
-    let path = format!("{}/../content/designs/{name}.toml", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/../content/example-designs/{name}.toml", env!("CARGO_MANIFEST_DIR"));
     let text = std::fs::read_to_string(path).unwrap();
     hb_service_sim::Experiment::from_toml(&text, &|path| Err(format!("can't read {path}"))).unwrap()
 }

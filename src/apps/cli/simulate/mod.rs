@@ -15,7 +15,7 @@ use results::Results;
 
 /// Simulate a design file and print its throughput, latency, and failures
 ///
-/// docs/services.md describes the format, and content/designs/ has examples.
+/// docs/services.md describes the format, and content/example-designs/ has examples.
 #[derive(Debug, clap::Args)]
 #[command(verbatim_doc_comment)]
 pub struct Args {

@@ -60,8 +60,8 @@ const RESERVED_SLUGS: [&str; 20] = [
 const EXPECTED_FILES_HELP: &str = "content/ may contain book.toml, syllabus.toml, aliases.toml, \
     sources.toml, chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, \
     lessons/*.toml, tasks/*.toml, lab-flashcards/*.toml, courses/*.toml, worked-designs/*.md, \
-    worked-design-simulations/*.toml, design-challenges/*.toml, exercises/*, designs/*, listings/*.py, figures/*.svg, \
-    and figures/*.toml";
+    worked-design-simulations/*.toml, design-challenges/*.toml, exercises/*, example-designs/*, \
+    listings/*.py, figures/*.svg, and figures/*.toml";
 
 /// The content files, grouped by role.
 #[derive(Debug, Default)]
@@ -184,7 +184,7 @@ impl<'a> ContentIndex<'a> {
                 }
             }
             // Input for `lab simulate`, not part of the book.
-            ("designs", _) => {}
+            ("example-designs", _) => {}
             _ => problems.report(start(file), "unexpected file", EXPECTED_FILES_HELP),
         }
     }

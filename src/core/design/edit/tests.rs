@@ -27,8 +27,9 @@ static CHALLENGES: LazyLock<Vec<DesignChallenge>> = LazyLock::new(|| {
         .map(|(id, text)| DesignChallenge::from_toml(id, text).unwrap())
         .collect()
 });
-static EXAMPLES: LazyLock<Vec<Session>> =
-    LazyLock::new(|| files("designs").iter().map(|(_, text)| Session::sandbox(text)).collect());
+static EXAMPLES: LazyLock<Vec<Session>> = LazyLock::new(|| {
+    files("example-designs").iter().map(|(_, text)| Session::sandbox(text)).collect()
+});
 
 /// A simulated reader, who edits an experiment through its panels.
 #[derive(Clone)]

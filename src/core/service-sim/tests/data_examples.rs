@@ -2,9 +2,9 @@
 
 use super::*;
 
-/// Reads a file from `content/designs/`.
+/// Reads a file from `content/example-designs/`.
 fn read(file: &str) -> String {
-    let path = format!("{}/../../../content/designs/{file}", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/../../../content/example-designs/{file}", env!("CARGO_MANIFEST_DIR"));
     std::fs::read_to_string(path).unwrap()
 }
 

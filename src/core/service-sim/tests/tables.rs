@@ -148,7 +148,7 @@ fn an_expired_hold_cannot_release_the_next_one() {
 
 #[test]
 fn object_storage_keeps_large_uploads_from_starving_queries() {
-    let to_database = include_str!("../../../../content/designs/uploads.toml");
+    let to_database = include_str!("../../../../content/example-designs/uploads.toml");
     let to_bucket = to_database.replace("to = \"db\", megabytes", "to = \"bucket\", megabytes");
     let query_time = |text: &str| {
         let report = parse(text).unwrap().report();

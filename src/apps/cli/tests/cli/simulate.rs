@@ -7,9 +7,9 @@ use serde_json::Value;
 
 use crate::helpers::{run_json, run_lab, run_stdout, stderr_text, temp_file};
 
-/// Returns the path of a design in `content/designs/`.
+/// Returns the path of a design in `content/example-designs/`.
 fn example(name: &str) -> String {
-    format!("{}/../../../content/designs/{name}.toml", env!("CARGO_MANIFEST_DIR"))
+    format!("{}/../../../content/example-designs/{name}.toml", env!("CARGO_MANIFEST_DIR"))
 }
 
 fn simulate(name: &str, options: &[&str]) -> Value {
