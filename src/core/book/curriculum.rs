@@ -92,7 +92,7 @@ pub struct MockInterview {
     pub api: Markup,
     /// The worked design's whiteboard answer, which starts with its diagram (block).
     pub design: Markup,
-    /// The worked design's design steps and deep dives (block), which explain the rubric's points.
+    /// The worked design's steps and deep dives (block), which explain the rubric's points.
     pub reasoning: Vec<(Heading, Markup)>,
 }
 

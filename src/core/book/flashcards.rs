@@ -1,4 +1,4 @@
-//! Builds the flashcards from definitions, quizzes, interview questions, and lab flashcards, and
+//! Builds the flashcards from definitions, quizzes, interview questions, and labs, and
 //! assigns each to its section. Native only.
 
 use std::collections::BTreeMap;
@@ -101,7 +101,7 @@ impl<'a> ChapterDeck<'a> {
     }
 
     /// Adds the chapter's definitions and quizzes, and takes the cards for the labs that it links
-    /// to out of `unassigned_lab flashcards`.
+    /// to out of `unassigned_cards`.
     fn add_segments(&mut self, unassigned_cards: &mut Vec<&LabFlashcardTemplate>) {
         let chapter = self.chapter;
         let mut section = 0;

@@ -85,7 +85,10 @@ pub fn App(
                             view=|| study::view(StudyRoute::Practice)
                         />
                         <Route path=at(StudyRoute::Plan) view=|| study::view(StudyRoute::Plan) />
-                        <Route path=at(StudyRoute::QuestionDrill) view=|| study::view(StudyRoute::QuestionDrill) />
+                        <Route
+                            path=at(StudyRoute::QuestionDrill)
+                            view=|| study::view(StudyRoute::QuestionDrill)
+                        />
                         <Route
                             path=at(StudyRoute::Questions)
                             view=|| study::view(StudyRoute::Questions)

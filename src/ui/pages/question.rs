@@ -67,7 +67,7 @@ pub fn QuestionPage() -> impl IntoView {
     }
 }
 
-/// Looks up a question in the question list, then loads its answer.
+/// Looks up a question in the list, then loads its answer.
 fn find(library: &Library, id: &str) -> Option<LoadState<QuestionData>> {
     let question_list = match library.question_list() {
         LoadState::Ready(question_list) => question_list,

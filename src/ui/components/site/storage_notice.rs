@@ -16,7 +16,7 @@ struct Problem {
     offers_export: bool,
 }
 
-/// The warning about storage problems. It sticks to the top of the viewport, clear of the review
+/// The warning about storage problems. It sticks to the top of the viewport, clear of the flashcard
 /// and player buttons.
 #[component]
 pub fn StorageNotice() -> impl IntoView {

@@ -201,7 +201,7 @@ impl Mock {
         self.problem.read_value().slug.clone()
     }
 
-    /// Renders the worked design's design steps and deep dives, collapsed.
+    /// Renders the worked design's steps and deep dives, collapsed.
     fn reasoning(self) -> AnyView {
         let url = worked_design_url(&self.problem.read_value().slug);
         let reasoning = self.content.read_value().reasoning.clone();

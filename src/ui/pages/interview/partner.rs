@@ -73,7 +73,8 @@ pub fn view(mock: Mock) -> AnyView {
                     </button>
                 </p>
                 <p>
-                    "Then send them " <a href=worked_design_url(&problem.slug)>"the worked design"</a>
+                    "Then send them "
+                    <a href=worked_design_url(&problem.slug)>"the worked design"</a>
                     "."
                 </p>
             </section>

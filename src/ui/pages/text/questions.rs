@@ -19,7 +19,9 @@ pub fn section(questions: &[Question], slug: &str, page: &str) -> Html {
                 }
                 p.muted {
                     "Answer out loud, then expand to check. "
-                    a.practice-chapter href=(question_drill::setup_url(slug)) { "Practice this chapter" }
+                    a.practice-chapter href=(question_drill::setup_url(slug)) {
+                        "Practice this chapter"
+                    }
                 }
                 @for question in questions { (collapsed_question(question)) }
             }
