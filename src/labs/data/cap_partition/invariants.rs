@@ -2,9 +2,8 @@
 
 use hb_sim::{Property, Violation, violated};
 
-use super::narration::{
-    converged_balance, describe_payments, describe_result, lost_dollars, max_latency, total_paid,
-};
+use super::metrics::{converged_balance, lost_dollars, max_latency, total_paid};
+use super::narration::{describe_payments, describe_result};
 use super::{Bank, ClientRequest, Reply};
 
 pub(super) const CONSISTENT: &str = "one-copy";

@@ -11,6 +11,7 @@ mod declaration;
 mod event;
 mod explanation;
 mod invariants;
+mod metrics;
 mod narration;
 mod offers;
 mod outcome;

@@ -1,11 +1,11 @@
-//! Narration for a run: event descriptions and metrics.
+//! The sentences about events, requests, and payments.
 
-use super::Metric;
 use super::account::{PRICE, format_dollars};
 use super::bank::Bank;
 use super::event::{ClientRequest, Envelope, Event, Message, Reply};
+use super::metrics::{converged_balance, total_paid};
 use super::params::Site;
-use hb_sim::{Micros, join_names};
+use hb_sim::join_names;
 
 /// Describes an event in a sentence.
 pub(super) fn describe_event(event: &Event) -> String {
@@ -75,21 +75,6 @@ pub(super) fn describe_state(bank: &Bank) -> String {
     sentences.join(" ")
 }
 
-/// Returns the value of the named metric.
-pub(super) fn metric(bank: &Bank, metric: Metric) -> Option<f64> {
-    let count = |predicate: fn(&ClientRequest) -> bool| {
-        bank.requests.iter().filter(|request| predicate(request)).count()
-    };
-    Some(match metric {
-        Metric::IncorrectResponses => count(ClientRequest::is_wrong) as f64,
-        Metric::Errors => count(|request| request.has_reply(Reply::Error)) as f64,
-        Metric::SuccessfulReads => count(|request| request.has_reply(Reply::Balance)) as f64,
-        Metric::Payments => count(|request| request.has_reply(Reply::Paid)) as f64,
-        Metric::MaxLatency => (max_latency(bank)?.signed() / 1_000) as f64,
-        Metric::EastBalance => bank.replicas[Site::East.index()].balance() as f64,
-    })
-}
-
 fn describe_message(envelope: Envelope) -> String {
     let from = envelope.from.name();
     match envelope.message {
@@ -132,29 +117,6 @@ pub(super) fn describe_result(request: &ClientRequest) -> String {
     };
 
     format!("After {latency}, {site} {action}{reason}{correction}.")
-}
-
-/// Returns the longest time that a client has waited for a response or an error.
-pub(super) fn max_latency(bank: &Bank) -> Option<Micros> {
-    let responses = bank.requests.iter().filter_map(|request| request.response);
-    responses.map(|(latency, _)| latency).max()
-}
-
-/// Returns the dollars in acknowledged payments.
-pub(super) fn total_paid(bank: &Bank) -> i64 {
-    bank.requests.iter().filter(|request| request.has_reply(Reply::Paid)).map(|_| PRICE).sum()
-}
-
-/// Returns the balance if all replicas are identical.
-pub(super) fn converged_balance(bank: &Bank) -> Option<i64> {
-    let [west, north, east] = bank.replicas;
-    (west == north && north == east).then(|| west.balance())
-}
-
-/// Returns the dollars in acknowledged payments that the converged replicas lack, if any.
-pub(super) fn lost_dollars(bank: &Bank) -> Option<i64> {
-    let expected = bank.params.opening_balance - total_paid(bank);
-    Some(converged_balance(bank)? - expected).filter(|lost| *lost > 0)
 }
 
 /// Compares the payments with the replicas, after an overdraft or a lost payment.

@@ -7,7 +7,7 @@ use hb_theory::histories::{self, OperationResult, Register, SearchLimits, Verdic
 
 use super::account::{PRICE, format_dollars};
 use super::event::{Event, Staleness, Wait};
-use super::narration::converged_balance;
+use super::metrics::converged_balance;
 use super::params::{LINKS, LinkState, MergeStrategy, QuorumRule};
 use super::{Bank, ClientRequest, Reply, Site, scene};
 

@@ -8,7 +8,7 @@ use super::declaration::LAB;
 use super::event::{Event, Scheduled};
 use super::outcome::Outcome;
 use super::params::{Params, Site};
-use super::{Metric, invariants, narration, offers};
+use super::{Metric, invariants, metrics, narration, offers};
 use hb_sim::{
     Action, ActionTarget, Config, EventClass, Explanation, History, Importance, Lab, Micros, Offer,
     Property, Queue, Run, World,
@@ -84,7 +84,7 @@ impl World for Bank {
     }
 
     fn metric(history: &History<Self>, metric: Metric) -> Option<f64> {
-        narration::metric(history.last(), metric)
+        metrics::metric(history.last(), metric)
     }
 }
 

@@ -1,7 +1,5 @@
 //! Tests of properties that must hold for any sequence of user actions.
 
-#![cfg(test)]
-
 use proptest::prelude::*;
 
 use super::params::{self, SchemeKind};

@@ -13,6 +13,7 @@ mod explanation;
 mod invariants;
 mod message;
 mod metrics;
+mod moment;
 mod narration;
 mod nodes;
 mod offers;

@@ -2,24 +2,26 @@
 //! them.
 
 pub(super) mod layout;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod wording;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Callout, Canvas, Icon, Label, Link, Message, Partition, Pill, Route, Scene, Sign, Stat,
+    Actor, Callout, Canvas, Icon, Label, Link, Message, Partition, Pill, Route, Scene, Sign,
     Symbol, Target, Tone,
 };
 use hb_sim::{History, Micros, World};
 
 use self::layout::Layout;
+pub use self::stats::stats;
 use super::account::format_dollars;
 use super::event::{Envelope, Event, Message as Payload, Scheduled};
-use super::narration::{describe_state, max_latency};
+use super::narration::describe_state;
 use super::outcome::Outcome;
 use super::params::{LINKS, LinkState};
-use super::{Bank, Reply, Site};
+use super::{Bank, Site};
 
 /// The color of the true balance, and of the messages between sites.
 const CURRENT: Tone = Tone::Blue;
@@ -53,35 +55,6 @@ pub fn draw(history: &History<Bank>, at: Micros, canvas: Canvas) -> Scene {
     }
     painter.messages(at);
     painter.scene
-}
-
-/// Returns the true balance, and how the clients have fared so far.
-pub fn stats(history: &History<Bank>, at: Micros) -> Vec<Stat> {
-    let bank = history.world_at(at);
-    let wrong = bank.requests.iter().filter(|request| request.is_wrong()).count();
-    let errors = bank.requests.iter().filter(|request| request.has_reply(Reply::Error)).count();
-    let count = |label, count: usize| {
-        Stat::new(label, count.to_string(), if count > 0 { Tone::Red } else { Tone::Ink })
-    };
-
-    // With no partition, the cost of consistency is time instead of errors.
-    let is_about_latency = bank.params.is_scripted
-        && bank.params.links == [LinkState::Up; 3]
-        && (bank.follows_script || errors == 0);
-    let cost = if is_about_latency {
-        let slowest = max_latency(&bank).map_or("–".to_owned(), |latency| latency.to_string());
-        Stat::new("Slowest response", slowest, Tone::Ink)
-    } else {
-        count("Errors", errors)
-    };
-
-    let balances = [bank.true_balance].into_iter().chain(bank.balance_in_doubt());
-    let balances: Vec<String> = balances.map(format_dollars).collect();
-    vec![
-        Stat::new("True balance", balances.join(" or "), CURRENT),
-        count("Wrong answers", wrong),
-        cost,
-    ]
 }
 
 /// A message whose trip is over.

@@ -2,7 +2,6 @@
 
 mod layout;
 mod messages;
-mod moment;
 mod stats;
 #[cfg(test)]
 mod tests;
@@ -17,8 +16,8 @@ use hb_sim::protocol::{Cluster, NodeId, Status, faults};
 use hb_sim::{Action, ActionTarget, History, Micros, Run};
 
 use self::layout::{BOX_OUTSET, Layout};
-use self::moment::{Replica, shows_reader};
 pub use self::stats::{TrialSource, stats, stats_with};
+use super::moment::{self, Replica, shows_reader};
 use super::nodes::{Client, clients};
 use super::operations::{Focus, writes};
 use super::outcome::{Outcome, ReadResult};

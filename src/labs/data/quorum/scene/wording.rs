@@ -4,7 +4,7 @@ use hb_diagram::scene::{Canvas, Tone};
 use hb_sim::protocol::{Cluster, NodeId, Status};
 
 use super::layout::Layout;
-use super::moment::Replica;
+use crate::quorum::moment::Replica;
 use crate::quorum::nodes::{Client, replica_name};
 use crate::quorum::operations::{Focus, Freshness, Operation, Progress, writes};
 use crate::quorum::{Quorum, WRITER, price};

@@ -2,8 +2,8 @@
 
 use hb_sim::protocol::{Cluster, NodeId, Status};
 
-use crate::quorum::operations::{Focus, Operation, reads};
-use crate::quorum::{Node, Quorum, READER, price};
+use super::operations::{Focus, Operation, reads};
+use super::{Node, Quorum, READER, price};
 
 /// A replica or a spare, and its part in the two quorums.
 #[derive(Clone, Debug)]
