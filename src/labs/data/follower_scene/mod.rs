@@ -6,10 +6,15 @@ mod moment;
 mod phone;
 pub mod selection;
 mod servers;
+#[cfg(test)]
+pub mod test_support;
 
-use hb_diagram::scene::{Actor, Align, Canvas, Icon, Label, Link, Pill, Route, Scene, Timer, Tone};
-use hb_sim::Micros;
+use hb_diagram::scene::{
+    Actor, Align, Canvas, Icon, Label, Link, Pill, Route, Scene, Stat, Timer, Tone,
+};
+use hb_lab_views::View;
 use hb_sim::leader_follower::{Node, Write};
+use hb_sim::{History, Micros, World};
 
 use self::layout::Layout;
 pub use self::moment::{FIRST_LEADER, FOLLOWERS, Holding, Moment, followers_with};
@@ -37,6 +42,15 @@ pub struct Captions {
     pub verdict: Option<(String, Tone)>,
     /// The reason for the verdict.
     pub callout: Option<String>,
+}
+
+/// Creates the view of a lab's scene.
+pub fn view<W: World>(
+    draw: fn(&History<W>, Micros, Canvas) -> Scene,
+    stats: fn(&History<W>, Micros) -> Vec<Stat>,
+) -> View {
+    View::scene("Replicas", draw, stats)
+        .with_hint("Select a server or the phone to replay the run with a change.")
 }
 
 /// Draws a moment with a lab's captions. Each server lists only the newest `max_posts` posts.

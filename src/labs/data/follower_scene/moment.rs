@@ -80,7 +80,7 @@ impl Moment {
             Some(loaded_at) if loaded_at < end && end <= at => {
                 Self { is_recap: true, ..Self::new(history, loaded_at, topic) }
             }
-            _ => Self::new(history, at.min(end), topic),
+            _ => Self::new(history, at, topic),
         }
     }
 

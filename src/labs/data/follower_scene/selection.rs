@@ -1,7 +1,8 @@
 //! What the reader can select. The model follows a script, so each offer replays it with a change.
 
 use hb_sim::leader_follower::{NAMES, Node, User};
-use hb_sim::{Config, Offer, Param, ParamValue, Run, capitalize, cast};
+use hb_sim::offer::change;
+use hb_sim::{Config, Offer, Param, Run, capitalize, cast};
 
 /// The node number of the first leader.
 pub const LEADER: u16 = 1;
@@ -13,10 +14,6 @@ pub const FOLLOWER_B: u16 = 3;
 pub const ANA: u16 = 4;
 /// The node number of the reader who never posts.
 pub const CLEO: u16 = 5;
-
-/// The sentence under the scene.
-#[cfg(feature = "views")]
-pub const HINT: &str = "Select a server or the phone to replay the run with a change.";
 
 /// The people whose reads have settings.
 const READERS: [&str; 2] = ["Ana", "Cleo"];
@@ -34,12 +31,6 @@ pub(super) fn server_number(server: Node) -> u16 {
 /// Returns a user's node number, if their reads have settings.
 pub fn reader_number(user: User) -> Option<u16> {
     (ANA..).zip(READERS).find_map(|(node, name)| (name == user.name).then_some(node))
-}
-
-/// Offers to replay the run with a setting changed, unless it already has that value.
-pub fn change<T: ParamValue>(run: &Run, key: Param<T>, value: T, label: &str) -> Option<Offer> {
-    let changed = run.with(key, value);
-    (changed != *run).then(|| Offer::rerun(key.id(), label, changed))
 }
 
 /// Offers to replay the run with a switch flipped. The labels turn it on and off.

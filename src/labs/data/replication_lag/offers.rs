@@ -1,12 +1,13 @@
 //! The other runs that the reader can try from a server, a link, or Ana's phone.
 
+use hb_sim::offer::change;
 use hb_sim::{ActionTarget, Micros, Offer, Param, Run};
 
 use super::params::{
     APPLY, DELAY, FALLBACK, FOLLOWER_A_DELAY, FOLLOWER_B_EXTRA_DELAY, NEXT_EVENT, NextEvent,
     PARTITION, PROMOTE, Promotion, READ_FROM, Server,
 };
-use crate::follower_scene::selection::{ANA, FOLLOWER_A, FOLLOWER_B, LEADER, change, toggle};
+use crate::follower_scene::selection::{ANA, FOLLOWER_A, FOLLOWER_B, LEADER, toggle};
 
 /// The low and high values that are offered for each delay.
 const DELAYS: [Micros; 2] = [Micros::from_millis(10), Micros::from_millis(300)];

@@ -1,12 +1,13 @@
 //! The other runs that the reader can try from a server or a phone.
 
+use hb_sim::offer::change;
 use hb_sim::{ActionTarget, Micros, Offer, Run};
 
 use super::params::{
     DELAY, EXAMPLE, Example, Follower, IN_ORDER, LAG, READ_FROM, ReadStrategy, STRATEGY,
     SWITCH_DEVICE, UNPIN,
 };
-use crate::follower_scene::selection::{ANA, CLEO, FOLLOWER_A, FOLLOWER_B, LEADER, change, toggle};
+use crate::follower_scene::selection::{ANA, CLEO, FOLLOWER_A, FOLLOWER_B, LEADER, toggle};
 
 /// The least and the most entries that Follower B can be behind.
 const LAGS: [u64; 2] = [2, 50];

@@ -41,7 +41,7 @@ pub fn draw(
 /// Returns how long Ana's last write took to be acknowledged, and to be applied on each follower
 /// that is drawn.
 pub fn stats(history: &History<LeaderFollower<ReplicationLag>>, at: Micros) -> Vec<Stat> {
-    let moment = Moment::new(history, at.min(history.end()), 0);
+    let moment = Moment::new(history, at, 0);
     let write = moment.store.log.get(LAST_WRITE);
     let interval = |start: Option<Micros>, end: Option<Micros>| match (start, end) {
         (Some(start), Some(end)) => rounded_interval(start, end).to_string(),

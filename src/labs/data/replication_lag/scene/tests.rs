@@ -1,15 +1,16 @@
 //! Tests of the scene's layout and of what it claims.
 
-use hb_sim::offer::Effect;
 use hb_test_support::assert_scene_fits;
 
 use super::*;
-use crate::replication_lag::{LAB, offers};
+use crate::follower_scene::test_support::assert_targets_offer_other_runs;
+use crate::replication_lag::LAB;
 
 hb_test_support::lab_helpers!(LeaderFollower<ReplicationLag>);
 
 fn final_text(link: &str, key: &str) -> String {
-    draw(&simulate(link), Micros::END, Canvas::Narrow).text_of(key).unwrap()
+    let history = simulate(link);
+    draw(&history, history.end(), Canvas::Narrow).text_of(key).unwrap()
 }
 
 #[test]
@@ -56,12 +57,13 @@ fn lag_grows_until_the_write_is_applied() {
     let history = simulate("scenario=reload");
     let values = |at| stats(&history, at).into_iter().map(|stat| stat.value).collect::<Vec<_>>();
     assert_eq!(values(Micros::from_millis(1_000)), ["10 ms", "100 ms so far"]);
-    assert_eq!(values(Micros::END), ["10 ms", "350 ms"]);
+    assert_eq!(values(history.end()), ["10 ms", "350 ms"]);
 }
 
 #[test]
 fn the_description_counts_writes_in_digits() {
-    let scene = draw(&simulate("scenario=reload"), Micros::END, Canvas::Narrow);
+    let history = simulate("scenario=reload");
+    let scene = draw(&history, history.end(), Canvas::Narrow);
     assert!(scene.description().contains("3 of her 3 writes"));
 }
 
@@ -77,20 +79,7 @@ fn the_picture_follows_the_clock_unless_it_says_otherwise() {
 
 #[test]
 fn every_target_offers_a_different_run() {
-    for scenario in LAB.scenarios {
-        let link = format!("scenario={}", scenario.id);
-        let run = parse_run(&link);
-        let scene = draw(&simulate(&link), Micros::END, Canvas::Wide);
-        assert!(scene.targets().len() >= 3, "{link}");
-
-        for target in scene.targets() {
-            let offers = offers::for_selection(&run, target.subject);
-            assert!((1..=6).contains(&offers.len()), "{link}: {}", target.name);
-            for offer in offers {
-                assert!(matches!(offer.effect, Effect::Rerun(other) if *other != run));
-            }
-        }
-    }
+    assert_targets_offer_other_runs(draw);
 }
 
 #[test]

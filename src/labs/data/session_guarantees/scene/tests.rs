@@ -1,16 +1,17 @@
 //! Tests of the scene's layout and of what it claims.
 
-use hb_sim::offer::Effect;
 use hb_test_support::assert_scene_fits;
 
 use super::*;
-use crate::session_guarantees::{LAB, offers};
+use crate::follower_scene::test_support::assert_targets_offer_other_runs;
+use crate::session_guarantees::LAB;
 
 hb_test_support::lab_helpers!(LeaderFollower<SessionGuarantees>);
 
 fn text(link: &str, key: &str) -> String {
-    let at = parse_run(link).cursor;
-    draw(&simulate(link), at, Canvas::Wide).text_of(key).unwrap()
+    let history = simulate(link);
+    let at = parse_run(link).cursor.min(history.end());
+    draw(&history, at, Canvas::Wide).text_of(key).unwrap()
 }
 
 #[test]
@@ -55,7 +56,8 @@ fn a_finished_run_shows_its_first_anomaly() {
 
 #[test]
 fn the_overview_judges_each_page() {
-    let scene = overview::draw(&simulate("strategy=sticky"), Micros::END, Canvas::Wide);
+    let history = simulate("strategy=sticky");
+    let scene = overview::draw(&history, history.end(), Canvas::Wide);
     let verdicts = [0, 1, 2, 3].map(|page| scene.text_of(&format!("{page}/verdict")).unwrap());
     assert_eq!(verdicts, ["✗ Violated", "✓ Holds", "✗ Violated", "✗ Violated"]);
 }
@@ -73,18 +75,5 @@ fn the_phone_belongs_to_the_reader_whose_page_is_drawn() {
 
 #[test]
 fn every_target_offers_a_different_run() {
-    for scenario in LAB.scenarios {
-        let link = format!("scenario={}", scenario.id);
-        let run = parse_run(&link);
-        let scene = draw(&simulate(&link), Micros::END, Canvas::Wide);
-        assert!(scene.targets().len() >= 3, "{link}");
-
-        for target in scene.targets() {
-            let offers = offers::for_selection(&run, target.subject);
-            assert!((1..=6).contains(&offers.len()), "{link}: {}", target.name);
-            for offer in offers {
-                assert!(matches!(offer.effect, Effect::Rerun(other) if *other != run));
-            }
-        }
-    }
+    assert_targets_offer_other_runs(draw);
 }
