@@ -1,9 +1,11 @@
 //! What the reader can do to each selection.
 
+use hb_lab_views::{Frame, Placement};
 use hb_sim::protocol::{Cluster, NodeId, Status, faults};
-use hb_sim::{ActionTarget, Offer, Run, offer};
+use hb_sim::{Action, ActionTarget, Offer, Run, offer};
 
 use super::declaration::{READ, READ_FROM, WRITE};
+use super::nodes::CLIENTS;
 use super::{Quorum, READER, READER_2, WRITER};
 
 /// Returns the offers for a selection, with the most useful first.
@@ -39,33 +41,48 @@ fn for_replica(world: &Cluster<Quorum>, run: &Run, replica: NodeId) -> Vec<Offer
     offers
 }
 
+/// Outside the workbench, restores a replica that is down and otherwise crashes it, for the whole
+/// run.
+pub(super) fn toggle_crash(
+    frame: &Frame<'_, Cluster<Quorum>>,
+    target: ActionTarget,
+) -> Option<Offer> {
+    let ActionTarget::Node(node) = target else { return None };
+    if frame.placement == Placement::Workbench || node <= CLIENTS {
+        return None;
+    }
+
+    let crash_kinds = [faults::CRASH.id, faults::CRASH_KEEP.id, faults::RESTART.id];
+    let mut run = frame.run.clone();
+    run.actions.retain(|action| action.on != target || !crash_kinds.contains(&action.kind));
+    if frame.world().status(node) == Status::Crashed {
+        return Some(Offer::show(faults::RESTART.id, "Restore", run));
+    }
+
+    run.add_action(Action::on_node(0, faults::CRASH_KEEP.id, node));
+    Some(Offer::show(faults::CRASH_KEEP.id, "Crash", run))
+}
+
 #[cfg(test)]
 mod tests {
-    use hb_sim::Micros;
-    use hb_test_support::assert_scene_fits;
+    use hb_lab_views::Context;
+    use hb_sim::offer::Effect;
+    use hb_sim::{History, Micros};
+    use hb_test_support::{accept, assert_scene_fits};
 
     use super::*;
     use crate::quorum::scene;
 
     hb_test_support::lab_helpers!(Cluster<Quorum>);
 
-    /// Accepts the offer with this label at `at`, or at the end of the run if that comes first.
-    fn choose(run: &mut Run, at: Micros, selection: ActionTarget, label: &str) {
-        let history = (run.lab.engine.history)(run);
-        let at = at.min(history.end());
-        let offers = history.offers(run, at, selection);
-
-        let offer = offers.iter().find(|offer| offer.label == label).unwrap();
-        run.add_action(offer.action(at.next()).unwrap());
-    }
-
     /// Crashes a replica where “go back” leads, restarts it, and reads from it, in seven taps.
     fn callout_after_outage(link: &str, node: NodeId) -> String {
         let replica = ActionTarget::Node(node);
         let mut run = parse_run(link);
-        choose(&mut run, Micros(simulate(link).end().0 / 4).rounded(), replica, "Crash");
-        choose(&mut run, Micros::END, replica, "Restart");
-        choose(&mut run, Micros::END, replica, "Read from it");
+        run.cursor = Micros(simulate(link).end().0 / 4).rounded();
+        for label in ["Crash", "Restart", "Read from it"] {
+            run = accept(&run, replica, label);
+        }
 
         assert_scene_fits(&run, scene::draw);
         (run.lab.engine.history)(&run).explain(Micros::END).unwrap().callout.unwrap()
@@ -90,5 +107,33 @@ mod tests {
     fn a_majority_covers_for_a_restarted_replica() {
         let callout = callout_after_outage("scenario=unlucky;w=3;r=3", 5);
         assert_eq!(callout, "B was down and missed $25, but D had it.");
+    }
+
+    #[test]
+    fn selecting_a_replica_reverses_its_status_at_the_cursor() {
+        const A: NodeId = CLIENTS + 1;
+        let run = parse_run("scenario=unlucky;do=10ms:crash-keep:n4,20ms:restart:n4");
+        let mut context = Context::simulate(&run);
+        context.placement = Placement::Lesson;
+
+        for (millis, expected) in [(5, Status::Crashed), (15, Status::Up), (25, Status::Crashed)] {
+            context.at = Micros::from_millis(millis);
+            let offer = toggle_crash(&context.frame().unwrap(), ActionTarget::Node(A)).unwrap();
+            let Effect::Show(changed) = offer.effect else { panic!("{offer:?}") };
+
+            let history = History::<Cluster<Quorum>>::simulate(&changed);
+            assert_eq!(history.world_at(context.at).status(A), expected, "at {millis} ms");
+        }
+    }
+
+    #[test]
+    fn clients_and_the_workbench_have_no_shortcut() {
+        let mut context = Context::simulate(&parse_run("scenario=unlucky"));
+        for (placement, node) in
+            [(Placement::Workbench, CLIENTS + 1), (Placement::Figure, READER_2)]
+        {
+            context.placement = placement;
+            assert_eq!(toggle_crash(&context.frame().unwrap(), ActionTarget::Node(node)), None);
+        }
     }
 }

@@ -12,8 +12,8 @@ use hb_diagram::scene::{
     Actor, Align, Canvas, Edge, Group, Icon, Label, Link, Mark, Person, Pill, Rect, Route, Scene,
     Target, Tone,
 };
-use hb_sim::protocol::{Cluster, NodeId, Status, faults};
-use hb_sim::{Action, ActionTarget, History, Micros, Run};
+use hb_sim::protocol::{Cluster, NodeId, Status};
+use hb_sim::{History, Micros};
 
 use self::layout::{BOX_OUTSET, Layout};
 pub use self::stats::{TrialSource, stats, stats_with};
@@ -64,18 +64,6 @@ pub fn draw(history: &History<Cluster<Quorum>>, at: Micros, canvas: Canvas) -> S
     let labeled = painter.label_late_writes();
     painter.messages(at, &labeled);
     painter.scene
-}
-
-/// Restores a replica that is down in `world`, and otherwise crashes it, for the whole run.
-pub fn toggle_crash(run: &mut Run, world: &Cluster<Quorum>, node: NodeId) {
-    let crash_kinds = [faults::CRASH.id, faults::CRASH_KEEP.id, faults::RESTART.id];
-    run.actions.retain(|action| {
-        action.on != ActionTarget::Node(node) || !crash_kinds.contains(&action.kind)
-    });
-
-    if world.status(node) != Status::Crashed {
-        run.add_action(Action::on_node(0, faults::CRASH_KEEP.id, node));
-    }
 }
 
 /// Adds the parts of one moment to a scene.

@@ -4,7 +4,6 @@ use hb_diagram::scene::{Fault, Stat};
 use hb_test_support::assert_scene_fits;
 
 use super::*;
-use crate::quorum::nodes::CLIENTS;
 use crate::quorum::{LAB, Metric};
 
 hb_test_support::lab_helpers!(Cluster<Quorum>);
@@ -127,7 +126,8 @@ fn the_trials_are_left_out_if_an_old_write_can_win() {
 #[test]
 fn the_write_latency_is_the_one_that_the_lesson_checks() {
     let link = "scenario=unlucky;w=2;r=4";
-    let shown = stats(&simulate(link), Micros::END);
+    let history = simulate(link);
+    let shown = stats(&history, history.end());
     assert!(shown.contains(&Stat::new("Ana’s write", "56 ms", Tone::Ink)), "{shown:?}");
     assert_eq!(metric(link, Metric::WriteLatencyUs), 56_000);
 }
@@ -142,24 +142,6 @@ fn a_crashed_client_has_not_timed_out() {
     ] {
         let link = format!("scenario=unlucky;{settings}");
         assert_eq!(final_text(&link, "Ana/result"), expected, "{link}");
-    }
-}
-
-#[test]
-fn selecting_a_replica_reverses_its_status_at_the_cursor() {
-    const A: NodeId = CLIENTS + 1;
-    let original = parse_run("scenario=unlucky;do=10ms:crash-keep:n4,20ms:restart:n4");
-    let history = History::<Cluster<Quorum>>::simulate(&original);
-
-    for (millis, expected) in [(5, Status::Crashed), (15, Status::Up), (25, Status::Crashed)] {
-        let at = Micros::from_millis(millis);
-        let mut run = original.clone();
-        toggle_crash(&mut run, &history.world_at(at), A);
-        assert_eq!(
-            History::<Cluster<Quorum>>::simulate(&run).world_at(at).status(A),
-            expected,
-            "at {at}"
-        );
     }
 }
 

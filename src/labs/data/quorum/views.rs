@@ -1,0 +1,22 @@
+//! The lab's views: its scene, and the space-time diagram.
+
+use hb_diagram::scene::Stat;
+use hb_lab_views::{Frame, View, Views};
+use hb_sim::protocol::Cluster;
+
+use super::scene::{self, TrialSource};
+use super::{Quorum, offers};
+
+/// Returns the lab's views.
+pub fn views() -> Views {
+    let scene = View::scene("Quorums", scene::draw, scene::stats)
+        .with_stats(stats_with_cached_trials)
+        .with_shortcut("Crash or restore", offers::toggle_crash);
+    Views::for_protocol::<Quorum>([scene])
+}
+
+fn stats_with_cached_trials(frame: &Frame<'_, Cluster<Quorum>>) -> Vec<Stat> {
+    let source = *frame.derived(TrialSource::of);
+    let trials = source.map(|source| frame.cached(source, |source| source.run()));
+    scene::stats_with(frame.history, frame.at, trials.as_deref())
+}
