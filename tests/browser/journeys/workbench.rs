@@ -87,7 +87,7 @@ fn a_fault_by_keyboard_happens_at_the_playhead_and_survives_back_and_a_reload() 
         session.execute("document.querySelectorAll('[aria-label=\"Replica B\"]').forEach(target => target.focus())").await;
         session.press_key(Key::Enter).await;
         session.find(".lab-selection:focus").await;
-        // Crash comes after Close and “Read from it.”
+        // Crash comes after Close and the read.
 for key in [Key::Tab, Key::Tab, Key::Tab, Key::Enter] {
             session.press_key(key).await;
         }

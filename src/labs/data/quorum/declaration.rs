@@ -214,8 +214,8 @@ pub(super) const READ: ActionKind = ActionKind::new(READ_ACTION, "Read", TargetK
     .help("The client reads the price.")
     .by_client();
 pub(super) const READ_FROM: ActionKind =
-    ActionKind::new(READ_FROM_ACTION, "Read from replica", TargetKind::Node)
-        .help("Ben reads, and waits for this replica to give one of his R responses.");
+    ActionKind::new(READ_FROM_ACTION, "Read and wait for replica", TargetKind::Node)
+        .help("Ben asks every replica, and waits for this one to give one of his R responses.");
 const CRASH: ActionKind =
     faults::CRASH.help("Crashes the node. Writes are kept only in memory, so it loses them.");
 

@@ -33,11 +33,13 @@ fn for_replica(world: &Cluster<Quorum>, run: &Run, replica: NodeId) -> Vec<Offer
         Offer::act(&READ_FROM, selection)
     };
 
-    let mut offers = vec![read.labeled("Read from it")];
-    offers.extend(
-        offer::standard(run, selection).into_iter().filter(|offer| faults::is_fault(offer.id)),
-    );
-    offers.push(Offer::act(&faults::CRASH_KEEP, selection).labeled("Crash, but keep its data"));
+    let mut offers = vec![
+        read.labeled("Read, and wait for its reply"),
+        Offer::act(&faults::CRASH, selection).labeled("Crash and lose its data"),
+        Offer::act(&faults::CRASH_KEEP, selection).labeled("Crash and keep its data"),
+    ];
+    let is_other_fault = |offer: &Offer| faults::is_fault(offer.id) && offer.id != faults::CRASH.id;
+    offers.extend(offer::standard(run, selection).into_iter().filter(is_other_fault));
     offers
 }
 
@@ -71,7 +73,7 @@ mod tests {
     use hb_test_support::{accept, assert_scene_fits};
 
     use super::*;
-    use crate::quorum::scene;
+    use crate::quorum::{Node, scene};
 
     hb_test_support::lab_helpers!(Cluster<Quorum>);
 
@@ -80,7 +82,7 @@ mod tests {
         let replica = ActionTarget::Node(node);
         let mut run = parse_run(link);
         run.cursor = Micros(simulate(link).end().0 / 4).rounded();
-        for label in ["Crash", "Restart", "Read from it"] {
+        for label in ["Crash and lose its data", "Restart", "Read, and wait for its reply"] {
             run = accept(&run, replica, label);
         }
 
@@ -101,6 +103,17 @@ mod tests {
                 "No replica is in both groups.",
             ]
         );
+    }
+
+    #[test]
+    fn each_crash_does_to_the_data_what_its_label_says() {
+        let run = parse_run("scenario=majority;at=end");
+        for (label, version) in [("Crash and lose its data", 0), ("Crash and keep its data", 1)] {
+            let crashed = accept(&run, ActionTarget::Node(CLIENTS + 1), label);
+            let history = History::<Cluster<Quorum>>::simulate(&crashed);
+            let replica = history.last().states().nth(CLIENTS.into());
+            assert_eq!(replica, Some(&Node::Replica(version)), "{label}");
+        }
     }
 
     #[test]
