@@ -35,8 +35,6 @@ pub struct Bank {
     pub requests: Vec<ClientRequest>,
     /// The current link states, in the order of `LINKS`.
     pub links: [LinkState; 3],
-    /// The index of the first request after the first time a partition healed.
-    pub first_after_heal: Option<usize>,
     /// Whether the run consists of the script and nothing else so far.
     pub follows_script: bool,
     /// The number of scripted requests submitted.
@@ -96,7 +94,6 @@ impl Bank {
             requests: Vec::new(),
             links: params.links,
             follows_script: params.is_scripted,
-            first_after_heal: None,
             script_position: 0,
             backlog: VecDeque::new(),
             propagation: None,
@@ -468,7 +465,6 @@ impl Bank {
     /// Restores every link, and has each site send its replica to the others.
     pub(super) fn heal(&mut self) -> Event {
         self.links = [LinkState::Up; 3];
-        self.first_after_heal.get_or_insert(self.requests.len());
         for site in Site::ALL {
             self.broadcast(site, Message::Replicate(self.replicas[site.index()]));
         }

@@ -7,6 +7,7 @@
 pub mod account;
 mod actions;
 mod bank;
+mod charts;
 mod declaration;
 mod event;
 mod explanation;

@@ -1,18 +1,18 @@
 //! The lab's scene: three sites with a copy of the balance, their clients, and the links between
 //! them.
 
-pub(super) mod layout;
+mod layout;
 mod stats;
 #[cfg(test)]
 mod tests;
-mod wording;
+pub(super) mod wording;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Callout, Canvas, Icon, Label, Link, Message, Partition, Pill, Route, Scene, Sign,
-    Symbol, Target, Tone,
+    Actor, Callout, Canvas, Dot, Icon, Label, Link, Message, Partition, Pill, Rect, Route, Scene,
+    Sign, Symbol, Target, Tone,
 };
-use hb_sim::{History, Micros, World};
+use hb_sim::{ActionTarget, History, Micros, World};
 
 use self::layout::Layout;
 pub use self::stats::stats;
@@ -24,20 +24,35 @@ use super::params::{LINKS, LinkState};
 use super::{Bank, Site};
 
 /// The color of the true balance, and of the messages between sites.
-const CURRENT: Tone = Tone::Blue;
+pub(super) const CURRENT: Tone = Tone::Blue;
 /// The color of the clients.
 const CLIENT: Tone = Tone::Purple;
 /// The most messages in flight that are drawn.
 const MAX_MESSAGES: usize = 12;
+/// The size of the area that presses a switch.
+const SWITCH_TARGET_SIZE: f64 = 44.0;
 
 /// Draws the sites as of `at`, with each client's latest request.
 pub fn draw(history: &History<Bank>, at: Micros, canvas: Canvas) -> Scene {
-    let at = at.min(history.end());
+    draw_with(history, at, canvas, false)
+}
+
+/// Like [`draw`], and can put an on/off switch on each link.
+pub(super) fn draw_with(
+    history: &History<Bank>,
+    at: Micros,
+    canvas: Canvas,
+    has_switches: bool,
+) -> Scene {
     let bank = history.world_at(at);
     let explanation = Outcome::at(history, at).explain(&bank);
     let description = format!("{} {}", explanation.headline, describe_state(&bank));
-    let mut painter =
-        Painter { scene: Scene::new(canvas, description), layout: Layout { canvas }, bank: &bank };
+    let mut painter = Painter {
+        scene: Scene::new(canvas, description),
+        layout: Layout { canvas },
+        bank: &bank,
+        has_switches,
+    };
 
     for site in Site::ALL {
         painter.replica(site);
@@ -52,6 +67,11 @@ pub fn draw(history: &History<Bank>, at: Micros, canvas: Canvas) -> Scene {
     let links = LINKS.into_iter().zip(bank.links).zip(last_messages(history, at));
     for (((_, west, east), state), last_message) in links {
         painter.link(west, east, state, last_message);
+    }
+    if has_switches {
+        for ((_, west, east), state) in LINKS.into_iter().zip(bank.params.links) {
+            painter.switch(west, east, state);
+        }
     }
     painter.messages(at);
     painter.scene
@@ -111,6 +131,7 @@ struct Painter<'a> {
     scene: Scene,
     layout: Layout,
     bank: &'a Bank,
+    has_switches: bool,
 }
 
 impl Painter<'_> {
@@ -196,11 +217,13 @@ impl Painter<'_> {
         let line = if state == LinkState::Up { Link::wire(route) } else { Link::idle(route) };
         self.scene.add(&key, line);
 
-        let name = format!("{}–{} link", west.name(), east.name());
-        self.scene.add_target(Target::link(west.node(), east.node(), name, route));
+        if !self.has_switches {
+            let name = wording::link_name(west, east);
+            self.scene.add_target(Target::link(west.node(), east.node(), name, route));
+        }
 
         let is_across_partition = self.cut_off().is_some_and(|site| site == west || site == east);
-        if state != LinkState::Up && !is_across_partition {
+        if state != LinkState::Up && !is_across_partition && !self.has_switches {
             let center = route.point_at(0.5);
             let cross = Symbol { sign: Sign::Cross, center, size: 14.0, tone: Tone::Red };
             self.scene.add(format!("{key}/cross"), cross);
@@ -223,6 +246,30 @@ impl Painter<'_> {
         let (anchor, align) = self.layout.beside_link(west, east);
         let label = Label::new(text, anchor, tone).align(align);
         self.scene.add_first_that_fits(format!("{key}/label"), [label]);
+    }
+
+    /// Draws a switch in the middle of a link, and makes it select the link. It shows the state
+    /// that it sets, which is the initial one.
+    fn switch(&mut self, west: Site, east: Site, state: LinkState) {
+        let key = format!("{}-{}/switch", west.name(), east.name());
+        let center = self.layout.link(west, east).point_at(0.5);
+        let radius = self.layout.canvas.pick(10.0, 12.0);
+        let (status, tone) = match state {
+            LinkState::Up => ("up", CURRENT),
+            LinkState::Down => ("down", Tone::Red),
+            LinkState::EastwardOnly | LinkState::WestwardOnly => ("one-way", Tone::Red),
+        };
+        let sign = Symbol { sign: Sign::Check, center, size: 1.2 * radius, tone };
+        self.scene.add(&key, Dot::new(center, radius, tone).hollow());
+        self.scene.add(format!("{key}/sign"), sign);
+
+        let name = format!("{}, which starts out {status}", wording::link_name(west, east));
+        let area = Rect::around(center, SWITCH_TARGET_SIZE, SWITCH_TARGET_SIZE);
+        self.scene.add_target(Target::area(
+            ActionTarget::Link(west.node(), east.node()),
+            name,
+            area,
+        ));
     }
 
     /// Returns whether a message still describes its link: the link hasn't changed, and no newer

@@ -8,7 +8,8 @@ use crate::cap_partition::LAB;
 hb_test_support::lab_helpers!(Bank);
 
 fn final_text(link: &str, key: &str) -> String {
-    draw(&simulate(link), Micros::END, Canvas::Narrow).text_of(key).unwrap()
+    let history = simulate(link);
+    draw(&history, history.end(), Canvas::Narrow).text_of(key).unwrap()
 }
 
 #[test]
@@ -62,12 +63,13 @@ fn the_callout_explains_each_kind_of_failure() {
 #[test]
 fn errors_are_counted_once_the_reader_partitions_a_healthy_network() {
     let history = simulate("scenario=no-partition;do=1ms:isolate:n2");
-    assert_eq!(stats(&history, Micros::END)[2].label, "Errors");
+    assert_eq!(stats(&history, history.end())[2].label, "Errors");
 }
 
 #[test]
 fn an_outdated_update_leaves_no_arrow() {
-    let scene = draw(&simulate("scenario=available;do=28ms:heal"), Micros::END, Canvas::Wide);
+    let history = simulate("scenario=available;do=28ms:heal");
+    let scene = draw(&history, history.end(), Canvas::Wide);
     assert_eq!(scene.text_of("West-East/label").unwrap(), "update: $100");
     assert_eq!(scene.text_of("North-East/label"), None);
 }

@@ -1,9 +1,13 @@
-//! What the scene says about requests.
+//! What the scene says about links and requests.
 
 use hb_diagram::scene::Tone;
 
 use crate::cap_partition::account::{PRICE, format_dollars};
-use crate::cap_partition::{ClientRequest, Reply};
+use crate::cap_partition::{ClientRequest, Reply, Site};
+
+pub(super) fn link_name(west: Site, east: Site) -> String {
+    format!("{}–{} link", west.name(), east.name())
+}
 
 pub(super) fn activity(request: Option<&ClientRequest>) -> String {
     match request {
@@ -13,7 +17,8 @@ pub(super) fn activity(request: Option<&ClientRequest>) -> String {
     }
 }
 
-pub(super) fn result(request: &ClientRequest) -> (String, Tone) {
+/// Returns the response to a request, marked as right or wrong.
+pub fn result(request: &ClientRequest) -> (String, Tone) {
     let Some((_, reply)) = request.response else { return ("Waiting…".to_owned(), Tone::Gray) };
     let answer = match reply {
         Reply::Error if request.is_in_doubt() => return ("✗ In doubt".to_owned(), Tone::Red),
