@@ -45,14 +45,14 @@ async fn wait_for_text(session: &Session, selector: &str, text: &str) {
 
 /// Waits until all keys are counted.
 async fn wait_until_counted(session: &Session) {
-    let done = format!("document.querySelector('{LAB} .ring-progress').dataset.done === 'true'");
+    let done = format!("document.querySelector('{LAB} .ring-progress')?.dataset.done === 'true'");
     session.wait_until("all keys are counted", &done).await;
 }
 
 /// Returns the percentage of keys that moved under `scheme`, as shown in the table.
 async fn moved_percent(session: &Session, scheme: &str) -> f64 {
     let cell =
-        format!("document.querySelector(\"{LAB} tr[data-scheme='{scheme}'] td\").textContent");
+        format!("document.querySelector(\"{LAB} tr[data-row='{scheme}'] td\").textContent");
     let text = session.eval_string(&cell).await;
     text.trim_end_matches("%").parse().unwrap()
 }
@@ -85,10 +85,10 @@ fn same_keys_move_three_times_as_often_with_modulo() {
 fn typed_key_is_looked_up_clockwise() {
     browser().run_test(|session| async move {
         open(&session, "scenario=one-point;do=").await;
-        session.click(&format!("{LAB} [data-set='ring-key']")).await;
+        session.click(&format!("{LAB} [data-set='lookup']")).await;
         session.press("cart:7").await;
         scene::wait_for_text(&session, "clockwise from cart:7").await;
-        wait_for_text(&session, ".ring-key-result", "owns cart:7").await;
+        wait_for_text(&session, ".lab-view-field > p", "owns cart:7").await;
     });
 }
 
@@ -172,7 +172,7 @@ fn stays_responsive_while_counting_million_keys() {
         wait_until_counted(&session).await;
         // Timing each scheme is opt-in.
         let timing =
-            format!("document.querySelector('{LAB} tr[data-scheme] td:last-child').textContent");
+            format!("document.querySelector('{LAB} tr[data-row=ring] td:last-child').textContent");
         session.click(&format!("{LAB} [data-command='ring-time']")).await;
         session.wait_until("the timing result appears", &format!("{timing}.endsWith(' ms')")).await;
         session.execute("window.longTasks.length = 0").await;
@@ -182,9 +182,9 @@ fn stays_responsive_while_counting_million_keys() {
         wait_for_text(&session, ".ring-progress", "Counting 1,000,000 keys").await;
         // The page must stay responsive while counting, so trace another key.
         select_visualization(&session, "scene").await;
-        session.click(&format!("{LAB} [data-set='ring-key']")).await;
+        session.click(&format!("{LAB} [data-set='lookup']")).await;
         session.press("user:77").await;
-        wait_for_text(&session, ".ring-key-result", "owns user:77").await;
+        wait_for_text(&session, ".lab-view-field > p", "owns user:77").await;
         wait_for_text(&session, ".ring-progress", "Counted 1,000,000 keys").await;
         select_visualization(&session, "loads").await;
         wait_for_text(&session, ".panel-text", "times the mean of 90,909").await;

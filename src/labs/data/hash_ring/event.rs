@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::movement::Effect;
 use super::share::Share;
-use hb_theory::hashing::{Node, Scheme};
+use hb_theory::hashing::Scheme;
 
 /// The node ID of an event that isn't about any node. Real IDs start at 1. Exported runs contain
 /// this value, which is why [`Event::node`] isn't an `Option`.
@@ -23,9 +23,6 @@ pub struct Event {
     pub unavailable: Share,
     /// How evenly the keys are spread, or `None` if no node serves keys.
     pub extremes: Option<Extremes>,
-    /// The nodes after the event, used by the visualizations.
-    #[serde(skip)]
-    pub nodes: Vec<Node>,
 }
 
 /// The largest and smallest share of keys among serving nodes. It is exported as a pair.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::params::{Params, STANDARD_WEIGHT, schemes};
-use super::theory;
+use super::{HashRing, theory};
 use hb_sim::cast;
 use hb_theory::hashing::{
     KeyMoves, LoadStats, Node, Placement, Placer, Popularity, Ring, Scheme, moved,
@@ -17,8 +17,6 @@ const SCORES_PER_WORK_UNIT: u32 = 4;
 pub enum SchemeSet {
     /// Only the run's scheme.
     Selected,
-    /// Only the run's scheme, skipping the keys moved by the last change. This halves the work.
-    SelectedWithoutMoves,
     /// Every scheme, for comparison.
     All,
 }
@@ -87,9 +85,21 @@ pub struct NodeLoad {
 }
 
 impl KeyCounter {
+    /// Creates a counter for one state of a run.
+    pub fn of(world: &HashRing, scheme_set: SchemeSet) -> Self {
+        Self::new(*world.params(), scheme_set, world.shared_before(), world.shared_ring())
+    }
+
+    /// Counts all the remaining keys at once.
+    #[cfg(test)]
+    pub(super) fn finish(mut self) -> KeyStats {
+        while !self.advance(u32::MAX) {}
+        self.stats
+    }
+
     /// Creates a counter for the current ring, `after`, and the ring before the last change,
     /// `before`.
-    pub fn new(
+    fn new(
         params: Params,
         scheme_set: SchemeSet,
         before: Option<Arc<Ring>>,
@@ -103,7 +113,7 @@ impl KeyCounter {
 
         Self {
             params,
-            before: before.filter(|_| scheme_set != SchemeSet::SelectedWithoutMoves),
+            before,
             after,
             order,
             scheme_index: 0,

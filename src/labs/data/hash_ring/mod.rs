@@ -5,6 +5,7 @@
 //! scheme, and `experiment` gathers statistics over many rings. The schemes themselves are in
 //! [`hashing`](hb_theory::hashing).
 
+pub mod charts;
 mod declaration;
 mod event;
 mod experiment;
@@ -22,6 +23,7 @@ mod params;
 mod random_tests;
 pub mod scene;
 mod share;
+pub mod tables;
 #[cfg(test)]
 mod tests;
 mod theory;
@@ -31,7 +33,7 @@ mod world;
 pub use declaration::LAB;
 use declaration::Metric;
 use event::{Event, EventKind};
-use key_counter::{KeyCounter, KeyStats, NodeLoad, SchemeSet, SchemeStats};
+pub use key_counter::{KeyCounter, KeyStats, SchemeSet};
 use params::Params;
 use share::{Share, format_thousands};
 pub use views::views;

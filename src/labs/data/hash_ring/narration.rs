@@ -10,11 +10,6 @@ use super::params::{Params, STANDARD_WEIGHT};
 use super::share::{Share, format_thousands};
 
 impl Event {
-    /// Returns `true` if the event changed the nodes.
-    pub fn changed(&self) -> bool {
-        self.effect.is_some()
-    }
-
     /// Returns the event's narration.
     pub fn describe(&self, params: &Params) -> String {
         match self.kind {

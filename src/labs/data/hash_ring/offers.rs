@@ -1,5 +1,6 @@
 //! What the reader can do to each selection.
 
+use hb_lab_views::{Frame, Placement};
 use hb_sim::{ActionTarget, Offer};
 
 use super::HashRing;
@@ -46,9 +47,23 @@ fn for_cluster(world: &HashRing) -> Vec<Offer> {
     ]
 }
 
+/// Outside the workbench, fails a server that is up and recovers one that is down.
+pub(super) fn toggle_failure(frame: &Frame<'_, HashRing>, target: ActionTarget) -> Option<Offer> {
+    let server = frame.world().node(target.node())?;
+    let kind = if server.up { FAIL } else { RECOVER };
+    (frame.placement != Placement::Workbench).then(|| Offer::act(&kind, target))
+}
+
+/// Returns a figure's button. The workbench and a lesson's steps have their own.
+pub(super) fn for_figure(frame: &Frame<'_, HashRing>) -> Vec<Offer> {
+    let is_figure = frame.placement == Placement::Figure;
+    Vec::from_iter(is_figure.then(|| Offer::act(&ADD, ActionTarget::World)))
+}
+
 #[cfg(test)]
 mod tests {
-    use hb_sim::{DynHistory, Micros};
+    use hb_lab_views::Context;
+    use hb_test_support::{accept, labels};
 
     use super::*;
 
@@ -56,24 +71,33 @@ mod tests {
 
     #[test]
     fn the_buttons_add_fail_and_recover_a_server() {
-        let mut run = parse_run("scenario=one-point");
+        let mut run = parse_run("scenario=one-point;at=end");
         for (label, serving) in
             [("Add a server", 5), ("Fail the busiest", 4), ("Recover a server", 5)]
         {
-            let history = (run.lab.engine.history)(&run);
-            let offers = history.offers(&run, Micros::END, ActionTarget::World);
-            let offer = offers.iter().find(|offer| offer.label == label).unwrap();
-
-            run.add_action(offer.action(history.end().next()).unwrap());
+            run = accept(&run, ActionTarget::World, label);
             assert_eq!(run.lab.engine.metric(&run, "serving"), Some(serving));
         }
     }
 
     #[test]
     fn a_server_offers_only_what_would_change_it() {
-        let link = "scenario=node-failure";
-        let offers = simulate(link).offers(&parse_run(link), Micros::END, ActionTarget::Node(3));
-        let labels = Vec::from_iter(offers.into_iter().map(|offer| offer.label));
+        let labels = labels(&parse_run("scenario=node-failure;at=end"), ActionTarget::Node(3));
         assert_eq!(labels, ["Recover", "Remove", "Resize to 50%", "Drain its keys"]);
+    }
+
+    #[test]
+    fn a_figure_adds_fails_and_recovers_servers_without_a_menu() {
+        let [up, down] = [1, 3].map(ActionTarget::Node);
+        let mut context = Context::simulate(&parse_run("scenario=node-failure;at=end"));
+        let workbench = context.frame().unwrap();
+        assert_eq!(toggle_failure(&workbench, up), None);
+        assert_eq!(for_figure(&workbench), []);
+
+        context.placement = Placement::Figure;
+        let figure = context.frame().unwrap();
+        assert_eq!(toggle_failure(&figure, up), Some(Offer::act(&FAIL, up)));
+        assert_eq!(toggle_failure(&figure, down), Some(Offer::act(&RECOVER, down)));
+        assert_eq!(for_figure(&figure), [Offer::act(&ADD, ActionTarget::World).with_amount(100)]);
     }
 }

@@ -99,6 +99,11 @@ pub(super) fn gcd(a: u64, b: u64) -> u64 {
     if b == 0 { a } else { gcd(b, a % b) }
 }
 
+/// Formats a ratio, which may exceed 1, as a percentage.
+pub(super) fn format_ratio(ratio: f64) -> String {
+    format!("{:.1}%", ratio * 100.0)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

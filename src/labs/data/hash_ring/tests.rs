@@ -149,15 +149,16 @@ struct Transition {
     after: Ring,
 }
 
-/// Rebuilds the rings before and after each change from the events, as the view does.
+/// Rebuilds the rings before and after each change from their nodes.
 fn ring_transitions(history: &History<HashRing>) -> Vec<Transition> {
     let params = history.start().params();
-    let ring = |nodes: &[Node]| Ring::new(nodes, params.virtual_nodes, params.seed);
+    let ring =
+        |at| Ring::new(history.world_at(at).ring().nodes(), params.virtual_nodes, params.seed);
 
     let transitions = history.entries().windows(2).map(|pair| Transition {
         event: pair[1].event.clone(),
-        before: ring(&pair[0].event.nodes),
-        after: ring(&pair[1].event.nodes),
+        before: ring(pair[0].at),
+        after: ring(pair[1].at),
     });
     transitions.collect()
 }

@@ -238,7 +238,6 @@ impl HashRing {
             effect,
             unavailable: self.unavailable_share(),
             extremes: self.extremes(),
-            nodes: self.ring().nodes().to_vec(),
         }
     }
 

@@ -3,13 +3,11 @@
 
 use std::time::Duration;
 
-use leptos::prelude::*;
-
-use super::snapshot::RingSnapshot;
-use crate::hash_ring::{KeyCounter, KeyStats, SchemeSet};
 use hb_components::dom::browser;
 use hb_components::reactive::shared::Shared;
+use hb_labs::hash_ring::{HashRing, KeyCounter, KeyStats, SchemeSet};
 use hb_theory::hashing::Scheme;
+use leptos::prelude::*;
 
 /// The work done synchronously before the first render, both on the server and in the browser. It
 /// fully covers 10,000 keys on ten nodes.
@@ -43,14 +41,10 @@ struct Job {
     published_rows: usize,
 }
 
-fn new_counter(snapshot: &RingSnapshot, schemes: SchemeSet) -> KeyCounter {
-    KeyCounter::new(snapshot.params, schemes, snapshot.before.clone(), snapshot.ring.clone())
-}
-
 impl BackgroundCounter {
-    /// Counts the keys of `snapshot`, and recounts whenever it changes.
-    pub fn new(snapshot: Memo<Shared<RingSnapshot>>, schemes: SchemeSet) -> Self {
-        let mut initial = snapshot.with_untracked(|snapshot| new_counter(snapshot, schemes));
+    /// Counts the keys of `world`, and recounts whenever it changes.
+    pub fn new(world: Memo<Shared<HashRing>>, schemes: SchemeSet) -> Self {
+        let mut initial = world.with_untracked(|world| KeyCounter::of(world, schemes));
         let mut work_done = 0;
         while work_done < INITIAL_WORK {
             let finished = initial.advance(WORK_PER_STEP);
@@ -71,18 +65,18 @@ impl BackgroundCounter {
 
         // Keep a count that finished before the first render, even though it has no timings.
         Effect::new(move |previous_run: Option<()>| {
-            let snapshot = snapshot.get();
+            let world = world.get();
             if previous_run.is_some() || this.progress.get_untracked() < 1.0 {
-                this.restart(&snapshot);
+                this.restart(&world);
             }
         });
         this
     }
 
     /// Starts a new count from scratch.
-    pub fn restart(self, snapshot: &RingSnapshot) {
+    pub fn restart(self, world: &HashRing) {
         self.job.set_value(Some(Job {
-            counter: new_counter(snapshot, self.schemes),
+            counter: KeyCounter::of(world, self.schemes),
             times: Vec::new(),
             published_rows: 0,
         }));

@@ -3,6 +3,7 @@
 use std::f64::consts::TAU;
 
 use hb_diagram::scene::{Callout, Canvas, Dot, Group, Label, Mark, Pill, Point, Rect, Scene, Tone};
+use hb_sim::prose::count_of;
 use hb_theory::hashing::{Node, NodeFilter};
 
 use super::spacing::{Gaps, Spacing};
@@ -515,7 +516,7 @@ impl Painter<'_> {
         let subject = self.moment.relieved_server().or_else(|| self.moment.busiest());
         let Some(server) = subject.and_then(|(id, _)| self.moment.world.node(id)) else { return };
         let count = self.points.iter().filter(|(_, owner)| owner.id == server.id).count();
-        let fact = format!("at {}", wording::counted(count as u64, "point"));
+        let fact = format!("at {}", count_of(count as u64, "point"));
         let hub = self.hub(server, fact, Tone::Ink);
 
         let own = self.points.iter().filter(|(_, owner)| owner.id == server.id);

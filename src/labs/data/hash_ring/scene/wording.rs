@@ -1,7 +1,7 @@
 //! The scene's text: its labels and its text equivalent.
 
 use hb_sim::Explanation;
-use hb_sim::prose::{format_thousands, join_names};
+use hb_sim::prose::{count_of, join_names};
 use hb_theory::hashing::{Node, NodeFilter, Ring, Scheme};
 
 use super::arcs;
@@ -75,7 +75,7 @@ pub(super) fn headline(moment: &Moment<'_>) -> [String; 3] {
 }
 
 fn points_each(moment: &Moment<'_>) -> String {
-    counted(moment.world.params().virtual_nodes.into(), "point")
+    count_of(moment.world.params().virtual_nodes.into(), "point")
 }
 
 /// Returns the busiest server's load, rounded like the bars.
@@ -84,7 +84,7 @@ pub(super) fn busiest_load(moment: &Moment<'_>) -> String {
     if moment.shows_individual_keys || !(moment.has_ring() || moment.is_skewed()) {
         let sample = moment.world.sample();
         let share = moment.request_shares(sample).into_iter().fold(0.0, f64::max);
-        return format!("{} of {}", percent(share), counted(sample.owners.len() as u64, "key"));
+        return format!("{} of {}", percent(share), count_of(sample.owners.len() as u64, "key"));
     }
 
     // With no servers left, the load is zero.
@@ -95,13 +95,8 @@ pub(super) fn busiest_load(moment: &Moment<'_>) -> String {
 
 /// Returns a note that the colors are sampled, if the ring has too many points to draw.
 pub(super) fn ring_note(ring: &Ring) -> Option<String> {
-    let points = counted(ring.points().len() as u64, "point");
+    let points = count_of(ring.points().len() as u64, "point");
     arcs::is_sampled(ring).then(|| format!("The colors are a sample of {points}"))
-}
-
-pub(super) fn counted(count: u64, noun: &str) -> String {
-    let ending = if count == 1 { "" } else { "s" };
-    format!("{} {noun}{ending}", format_thousands(count))
 }
 
 /// Returns a long and a short way to say which servers are down.
@@ -147,7 +142,7 @@ pub(super) fn list_titles(moment: &Moment<'_>, rows: usize) -> [String; 2] {
 pub(super) fn column_titles(moment: &Moment<'_>) -> [String; 2] {
     match moment.change {
         Some(_) => ["Before", "After"].map(str::to_owned),
-        None => [counted(1, "point"), points_each(moment)],
+        None => [count_of(1, "point"), points_each(moment)],
     }
 }
 
