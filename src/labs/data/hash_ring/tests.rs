@@ -5,7 +5,7 @@ use proptest::prelude::*;
 use super::params::{self, SchemeKind};
 use super::*;
 use hb_sim::{Action, ActionTarget, History, InvariantStatus, Micros, Run, link};
-use hb_theory::hashing::{Node, NodeFilter, Placer, Ring};
+use hb_theory::hashing::{NodeFilter, Placer, Ring};
 
 hb_test_support::lab_helpers!(HashRing);
 

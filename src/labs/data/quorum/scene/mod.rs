@@ -12,7 +12,7 @@ use hb_diagram::scene::{
     Actor, Align, Canvas, Edge, Group, Icon, Label, Link, Mark, Person, Pill, Rect, Route, Scene,
     Target, Tone,
 };
-use hb_sim::protocol::{Cluster, NodeId, Status};
+use hb_sim::protocol::{Cluster, NodeId};
 use hb_sim::{History, Micros};
 
 use self::layout::{BOX_OUTSET, Layout};
