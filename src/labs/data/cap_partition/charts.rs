@@ -72,7 +72,7 @@ fn add_propagation(scene: &mut Scene, chart: &Chart, frame: &Frame<'_, Bank>) {
     let Some(propagation) = frame.world().propagation else { return };
     let (until, text) = match propagation.completed_at {
         None if frame.is_at_end() => (Micros::END, "The first payment hasn’t reached every site"),
-        until => (until.unwrap_or(frame.at), "Only some sites have the first payment"),
+        until => (until.unwrap_or(frame.at), "Shaded: the first payment is replicating"),
     };
 
     let area = period(chart, propagation.started_at, until);

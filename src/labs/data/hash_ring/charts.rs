@@ -68,7 +68,7 @@ fn add_frame(
     let mean = format!("Mean: {}", count_of(rounded_mean(totals), "key"));
     let mut entries = vec![LegendEntry::new(mean, Tone::Ink)];
     entries.extend(totals.expected_variation.map(|spread| LegendEntry {
-        name: format!("Theory: 2 in 3 within ±{}", format_ratio(spread)),
+        name: format!("Expected: ±{}", format_ratio(spread)),
         tone: Tone::Ink,
         style: |line| line.width(1.0).dashed(),
     }));

@@ -16,7 +16,9 @@ pub fn views() -> Views {
             .with_shortcut("Fail or recover", offers::toggle_failure)
             .with_buttons(offers::for_figure)
             .with_lookup(key_field),
-        View::editor("loads", "Keys per server", Editor::KeyCounts),
+        View::editor("loads", "Keys per server", Editor::KeyCounts).with_legend(&[
+            "The dashed lines are one standard deviation from the mean, as theory predicts it.",
+        ]),
         View::editor("schemes", "Schemes", Editor::KeyCounts),
     ])
 }
