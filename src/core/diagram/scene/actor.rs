@@ -151,6 +151,8 @@ pub enum Sign {
     Check,
     /// A cross, for failure.
     Cross,
+    /// The on/off symbol, for a switch.
+    Power,
 }
 
 impl Sign {
@@ -164,6 +166,9 @@ impl Sign {
             ],
             Self::Check => ["", "M -.75 .05 L -.25 .6 L .75 -.6"],
             Self::Cross => ["", "M -.6 -.6 L .6 .6 M .6 -.6 L -.6 .6"],
+            Self::Power => {
+                ["", "M 0 -1 L 0 -.1 M -.55 -.55 C -1.15 0 -.75 .9 0 .9 C .75 .9 1.15 0 .55 -.55"]
+            }
         }
     }
 }

@@ -259,7 +259,7 @@ impl Painter<'_> {
             LinkState::Down => ("down", Tone::Red),
             LinkState::EastwardOnly | LinkState::WestwardOnly => ("one-way", Tone::Red),
         };
-        let sign = Symbol { sign: Sign::Check, center, size: 1.2 * radius, tone };
+        let sign = Symbol { sign: Sign::Power, center, size: 1.2 * radius, tone };
         self.scene.add(&key, Dot::new(center, radius, tone).hollow());
         self.scene.add(format!("{key}/sign"), sign);
 
