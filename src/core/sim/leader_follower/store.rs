@@ -281,10 +281,17 @@ impl Store {
         Some(())
     }
 
-    /// Drops everything in flight, and schedules the failover.
+    /// Drops the messages in flight and the failed servers' work, and schedules the failover.
     fn fail(&mut self, failure: Failure) -> Event {
-        while let Some(next) = self.queue.next_at() {
-            self.queue.cancel(next);
+        let survives = |scheduled: &Scheduled| match *scheduled {
+            Scheduled::Reach(_, node, Stage::Disk | Stage::Applied) => {
+                node != INITIAL_LEADER && failure != Failure::PowerOutage
+            }
+            _ => false,
+        };
+        let pending = Vec::from_iter(self.queue.iter().map(|(due, _)| due));
+        for due in pending {
+            self.queue.cancel_if(due, |scheduled| !survives(scheduled));
         }
 
         self.outage = Some(Outage { failure, at: self.queue.now(), leader: None });

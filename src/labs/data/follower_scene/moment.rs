@@ -1,8 +1,8 @@
 //! What is true of one page's posts and readers at one time.
 
 use hb_sim::leader_follower::{
-    LeaderFollower, LeaderFollowerLab, Node, Page, ReadRequest, Scheduled, Stage, Step, Store,
-    User, Write,
+    Failure, LeaderFollower, LeaderFollowerLab, Node, Page, ReadRequest, Scheduled, Stage, Step,
+    Store, User, Write,
 };
 use hb_sim::{History, Micros, World};
 
@@ -186,13 +186,15 @@ impl Moment {
         let stage = self.store.log.get(index).and_then(|write| write.stage(node, self.at));
         let has_survived =
             self.store.outage.is_none() || self.store.surviving_writes(node).contains(index);
+        let has_lost_power =
+            self.store.outage.is_some_and(|outage| outage.failure == Failure::PowerOutage);
 
         match stage {
             None => Holding::NotReceived,
             Some(_) if !has_survived => Holding::Erased,
             Some(Stage::Applied) => Holding::Visible,
-            // After a failure, a follower applies everything that it has before it serves a read.
-            Some(_) if node == FIRST_LEADER || self.store.outage.is_some() => Holding::Visible,
+            // A server applies everything that it has when it takes over or starts up.
+            Some(_) if node == FIRST_LEADER || is_new_leader || has_lost_power => Holding::Visible,
             Some(_) if self.arrival_stage() == Stage::Applied => Holding::Backlogged,
             Some(_) => Holding::NotApplied,
         }

@@ -8,7 +8,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The `replication-lag` lab.
 pub static LAB: Lab = Lab {
-    version: 2,
+    version: 3,
     question: "The page said “saved.” Why is the comment gone after a reload?",
     parameters: params::PARAMETERS,
     nodes: |_| selection::ANA,

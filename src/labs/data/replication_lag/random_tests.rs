@@ -68,7 +68,10 @@ fn check_causes(sample: &LagSample<'_>) {
                 && lag.had_received == reached(from, Stage::Memory)
                 && !reached(from, Stage::Applied)
         }
-        Outcome::Leaderless => matches!(events.clone().last(), Some(Event::Failed(_))),
+        Outcome::Leaderless => {
+            let latest = events.clone().filter(|event| !matches!(event, Event::Reached(..))).last();
+            matches!(latest, Some(Event::Failed(_)))
+        }
         Outcome::Lost { leader, cause, .. } => match cause.unwrap() {
             Loss::TimedOut(_) => timed_out,
             Loss::Erased(node) => !reached(node, Stage::Disk),

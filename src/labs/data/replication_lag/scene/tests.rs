@@ -93,3 +93,20 @@ fn a_missing_comment_is_blamed_on_the_step_that_it_lacks() {
         assert!(callout.contains(cause), "{link}: {callout}");
     }
 }
+
+#[test]
+fn a_follower_keeps_applying_its_log_unless_it_fails_too() {
+    for (failure, lag) in [("crash", "350 ms"), ("restart", "350 ms"), ("power-outage", "–")] {
+        let history = simulate(&format!("next-event={failure};delay=200ms"));
+        assert_eq!(stats(&history, history.end())[1].value, lag, "{failure}");
+    }
+}
+
+#[test]
+fn the_leaders_crash_applies_nothing_early() {
+    let history = simulate("scenario=failover;delay=200ms");
+    for (millis, expected) in [(1_150, "not applied"), (1_300, "Order 103")] {
+        let scene = draw(&history, Micros::from_millis(millis), Canvas::Wide);
+        assert_eq!(scene.text_of("follower-a/post/2").unwrap(), expected);
+    }
+}
