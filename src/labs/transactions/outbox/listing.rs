@@ -157,7 +157,7 @@ impl ListedLine {
     const fn remark(&self) -> Option<(&'static str, Tone)> {
         match self.status {
             LineStatus::Crashed => Some(("crashed", Tone::Red)),
-            _ if self.is_crash_line => Some(("will crash", Tone::Red)),
+            _ if self.is_crash_line => Some(("crash point", Tone::Red)),
             _ if self.is_skipped => Some(("inbox off", Tone::Gray)),
             LineStatus::Running => Some(("current", Tone::Ink)),
             LineStatus::Done => Some(("done", Tone::Green)),

@@ -220,7 +220,7 @@ fn selecting_a_line_moves_the_crash_or_removes_it() {
 
 #[test]
 fn the_listing_reports_a_crash_only_once_it_has_happened() {
-    for (at, remark, verdict) in [("1ms", "will crash", "Pending"), ("end", "crashed", "✗ Lost")]
+    for (at, remark, verdict) in [("1ms", "crash point", "Pending"), ("end", "crashed", "✗ Lost")]
     {
         let context = Context::simulate(&parse_run(&format!("scenario=database-first;at={at}")));
         let frame = context.frame().unwrap();
