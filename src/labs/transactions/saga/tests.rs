@@ -408,3 +408,20 @@ fn a_missing_ack_may_not_need_an_operator() {
     let callout = explanation_of(&format!("{link};at=120ms")).callout.unwrap();
     assert_eq!(callout, "An event got no ack, and is out of retries.");
 }
+
+#[test]
+fn the_timeline_shows_a_rejection_and_its_refund_on_a_phone() {
+    use hb_diagram::scene::Canvas;
+    use hb_lab_views::{Body, Context};
+
+    let views = super::views();
+    let Body::Picture(draw) = &views.find_or_first("timeline").unwrap().body else { panic!() };
+    let context = Context::simulate(&parse_run("scenario=not-shipped;at=end"));
+    let parts = draw.call(&context, Canvas::Narrow).unwrap().into_elements();
+
+    let texts =
+        Vec::from_iter(parts.flat_map(|(_, part)| part.children).filter_map(|line| line.text));
+    for expected in ["charge $80", "✗ rejected", "refund $80"] {
+        assert!(texts.iter().any(|text| text.contains(expected)), "{expected}: {texts:?}");
+    }
+}
