@@ -161,6 +161,10 @@ pub struct LogEntry {
     pub timestamp: Timestamp,
     /// The register's value when the entry committed, or 0 until then.
     pub register_value: u32,
+    /// Whether the write had the same timestamp as the register. It's only for narration, so it
+    /// isn't serialized.
+    #[serde(skip)]
+    pub is_tie: bool,
 }
 
 impl LogEntry {

@@ -123,6 +123,11 @@ impl Machine {
         self.value()
     }
 
+    /// Returns whether the register holds a write with the same timestamp.
+    pub(super) fn ties_with(&self, write: &LogEntry) -> bool {
+        self.register.as_ref().is_some_and(|current| current.timestamp == write.timestamp)
+    }
+
     /// Returns the exchange completed by a response that arrives at `now`.
     pub(super) fn exchange(&self, request: &NtpRequest, now: Micros) -> Exchange {
         Exchange {

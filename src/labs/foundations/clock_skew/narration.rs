@@ -74,13 +74,15 @@ fn describe_commit(entry: &LogEntry) -> String {
     };
 
     let kept = price(entry.register_value);
-    let reason =
-        if entry.register_value == entry.operation.value() { "the highest" } else { "a higher" };
+    let reason = if entry.is_tie {
+        "wins the tie between equal timestamps"
+    } else if entry.register_value == entry.operation.value() {
+        "has the highest timestamp"
+    } else {
+        "has a higher timestamp"
+    };
     let verb = if entry.operation.is_write() { "stamped" } else { "logged at" };
-    format!(
-        "{action}, {verb} {}; the server keeps {kept}, which has {reason} timestamp",
-        entry.timestamp
-    )
+    format!("{action}, {verb} {}; the server keeps {kept}, which {reason}", entry.timestamp)
 }
 
 /// Describes an NTP response, the machine's estimate, and how it adjusts its clock.

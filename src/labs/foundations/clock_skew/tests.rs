@@ -224,3 +224,15 @@ fn kept_and_discarded_writes_are_key_moments() {
 
     assert_eq!(marks, [Importance::Milestone, Importance::Setback]);
 }
+
+#[test]
+fn the_event_log_says_when_timestamps_tie() {
+    let run = Run::scenario(&LAB, "two-writes").unwrap();
+    let log_with =
+        |order| History::<ClockSkew>::simulate(&run.with(super::params::ORDER, order)).transcript();
+
+    let tied = log_with(ClockKind::Lamport);
+    assert_eq!(tied.matches("keeps $20, which wins the tie between equal timestamps").count(), 2);
+    assert!(!tied.contains("a higher timestamp"));
+    assert!(!log_with(ClockKind::Wall).contains("wins the tie"));
+}

@@ -137,8 +137,9 @@ impl ClockSkew {
             timestamps,
             vector,
             timestamp,
-            // The register changes only when the entry commits, which fills this in.
+            // The register changes only when the entry commits, which fills these in.
             register_value: 0,
+            is_tie: false,
         };
 
         entry.committed_at = machine.commit_time(&entry, params.order, params.commit_wait, now);
@@ -167,7 +168,9 @@ impl ClockSkew {
         entry.committed_at = self.now();
         let number = entry.machine;
         let written = write.unwrap_or_else(|| Arc::new(entry));
-        entry.register_value = self.machine(number)?.apply_write(&written);
+        let machine = self.machine(number)?;
+        entry.is_tie = machine.ties_with(&written);
+        entry.register_value = machine.apply_write(&written);
 
         match entry.operation {
             Operation::Write { .. } => self.replicate(&written),
