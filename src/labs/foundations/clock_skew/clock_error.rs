@@ -62,7 +62,12 @@ pub struct SkewSummary {
 #[must_use]
 pub fn skew_summary(curves: &[ErrorCurve]) -> SkewSummary {
     let points = curves.iter().flat_map(|curve| &curve.points);
-    let skews = points.map(|point| spread(curves.iter().flat_map(|curve| curve.at(point.at))));
+    let skews = points.map(|point| {
+        // A clock's readings on the two sides of a step never exist at the same time.
+        let before = spread(curves.iter().filter_map(|curve| curve.at(point.at).next()));
+        let after = spread(curves.iter().filter_map(|curve| curve.at(point.at).last()));
+        before.max(after)
+    });
     let final_points = || curves.iter().filter_map(|curve| curve.points.last());
 
     SkewSummary {

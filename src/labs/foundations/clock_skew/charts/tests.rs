@@ -63,3 +63,9 @@ fn skew_is_measured_up_to_the_playhead() {
         "The skew has reached 4 ms. It’s now 4 ms, and the worst clock is off by 2 ms."
     );
 }
+
+#[test]
+fn a_step_past_the_other_clock_is_not_skew() {
+    let summary = skew_summary("scenario=fast-clock;do=10ms:jump:n2:-80ms;at=end");
+    assert!(summary.starts_with("The skew has reached 50 ms. It’s now 30 ms"), "{summary}");
+}
