@@ -41,6 +41,13 @@ pub(super) struct Failure {
     pub verdict: Entry,
 }
 
+/// A member in one generation, which has a list of its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Holder {
+    member: NodeId,
+    generation: u32,
+}
+
 /// What has happened so far, as far as the scene is concerned.
 #[derive(Default)]
 pub(super) struct Focus {
@@ -58,8 +65,10 @@ pub(super) struct Focus {
     /// The probe of the subject that got no direct ack.
     doubt: Option<Probe>,
     failed: Vec<Failure>,
-    /// The probe behind each doubt, by who holds the doubt and the death that it would end in.
-    origins: BTreeMap<(NodeId, Entry), Probe>,
+    /// The probe behind each doubt, by who has held it and its entry.
+    origins: BTreeMap<(Holder, Entry), Probe>,
+    /// How many times each member has lost its list in a crash.
+    generations: BTreeMap<NodeId, u32>,
     /// Each member's period number.
     periods: BTreeMap<NodeId, u32>,
     /// Each member's latest probe.
@@ -84,18 +93,56 @@ impl Focus {
 
     /// Turns to a live member that was declared dead, unless the subject already is one.
     /// The probe to draw becomes the one that convinced the other member of `split`, or that
-    /// evicted it, or else the first one that led to its entry among `verdicts`.
-    pub fn follow_false_death(&mut self, verdicts: &[Entry], split: Option<[NodeId; 2]>) {
+    /// evicted it, or else the first one that led a member to its entry among `verdicts`.
+    pub fn follow_false_death(
+        &mut self,
+        world: &Cluster<Swim>,
+        verdicts: &[Entry],
+        split: Option<[NodeId; 2]>,
+    ) {
         let of_subject = verdicts.iter().find(|entry| Some(entry.member) == self.subject);
         let Some(&verdict) = of_subject.or(verdicts.first()) else { return };
 
-        let mut judges = split.into_iter().flatten().chain([verdict.member]);
-        let origin = judges.find_map(|judge| self.origins.get(&(judge, verdict)).copied());
-        let first = self.failed.iter().find(|failure| as_dead(failure.verdict) == verdict);
+        let holds = |judge: &NodeId| {
+            world.states().any(|node| {
+                node.own_entry().member == *judge && node.list.get(verdict.member) == verdict
+            })
+        };
+        let judges = split.into_iter().flatten().chain([verdict.member]);
+        let origin = judges.filter(holds).find_map(|judge| self.origin(judge, verdict));
+        let standing = self.standing_probes(world, verdict.member, |entry| entry == verdict);
 
         self.subject = Some(verdict.member);
         self.cut_off = None;
-        self.doubt = origin.or(first.map(|failure| failure.probe));
+        self.doubt = origin.or(standing.first().copied());
+    }
+
+    /// Replaces a failed probe whose verdict has been refuted or forgotten with the first one that
+    /// some member's list still goes by.
+    pub fn follow_standing_verdict(&mut self, world: &Cluster<Swim>) {
+        let Some(Failure { probe: drawn, .. }) = self.failure() else { return };
+        let standing = self.standing_probes(world, drawn.target, |_| true);
+        if !standing.contains(&drawn) {
+            self.doubt = standing.first().copied().or(self.doubt);
+        }
+    }
+
+    /// Returns the probes behind the members' current entries for `target`, oldest first.
+    fn standing_probes(
+        &self,
+        world: &Cluster<Swim>,
+        target: NodeId,
+        is_wanted: impl Fn(Entry) -> bool,
+    ) -> Vec<Probe> {
+        let beliefs = world.states().map(|node| (node.own_entry().member, node.list.get(target)));
+        let wanted = beliefs.filter(|(_, entry)| is_wanted(*entry));
+        let origins =
+            BTreeSet::from_iter(wanted.filter_map(|(member, entry)| self.origin(member, entry)));
+        self.failed
+            .iter()
+            .map(|failure| failure.probe)
+            .filter(|probe| origins.contains(probe))
+            .collect()
     }
 
     /// Returns the member whose probe to draw. It's never the subject.
@@ -146,9 +193,9 @@ impl Focus {
     /// Records a fault, the start of a period, or the delivery or loss of a message.
     fn read_event(&mut self, at: Micros, event: &Event<Swim>) {
         let node = event.node;
-        if matches!(event.kind, EventKind::Crashed { .. }) {
+        if matches!(event.kind, EventKind::Crashed { kept_memory: false }) {
             self.departed.remove(&node);
-            self.origins.retain(|(holder, _), _| *holder != node);
+            *self.generations.entry(node).or_default() += 1;
         }
 
         match &event.kind {
@@ -227,12 +274,26 @@ impl Focus {
 
     /// Traces a doubt that arrived in `event` to the same probe as its sender's.
     fn inherit_origin(&mut self, event: &Event<Swim>, entry: Entry) {
-        if entry.health != Health::Alive
-            && let Some(source) = sender(event)
-            && let Some(&probe) = self.origins.get(&(source, as_dead(entry)))
-        {
-            self.origins.insert((event.node, as_dead(entry)), probe);
+        let EventKind::Received(envelope) = &event.kind else { return };
+        let Entry { member, generation, .. } = envelope.message.sender;
+        if let Some(&probe) = self.origins.get(&(Holder { member, generation }, entry)) {
+            self.set_origin(event.node, entry, probe);
         }
+    }
+
+    /// Returns the probe behind an entry of `member`'s list, unless the entry says “alive.”
+    fn origin(&self, member: NodeId, entry: Entry) -> Option<Probe> {
+        self.origins.get(&(self.holder(member), entry)).copied()
+    }
+
+    /// Records the probe behind an entry, and behind the death that it would end in.
+    fn set_origin(&mut self, member: NodeId, entry: Entry, probe: Probe) {
+        let holder = self.holder(member);
+        self.origins.extend([entry, as_dead(entry)].map(|entry| ((holder, entry), probe)));
+    }
+
+    fn holder(&self, member: NodeId) -> Holder {
+        Holder { member, generation: self.generations.get(&member).copied().unwrap_or_default() }
     }
 
     /// Records a failed probe. It becomes the probe to draw if it's the subject's first failure, or
@@ -246,7 +307,9 @@ impl Focus {
         }
 
         self.failed.push(Failure { at, probe, verdict });
-        self.origins.entry((probe.origin, as_dead(verdict))).or_insert(probe);
+        if self.origin(probe.origin, verdict).is_none() {
+            self.set_origin(probe.origin, verdict, probe);
+        }
     }
 
     /// Makes the member that a fault hit the subject, and starts over.

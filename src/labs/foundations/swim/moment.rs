@@ -25,7 +25,8 @@ impl Moment {
         let world = history.world_at(now);
         let mut focus = Focus::read(history, now);
         let split = observer::split(&world).map(<[NodeId; 2]>::from);
-        focus.follow_false_death(&false_verdicts(&world, split), split);
+        focus.follow_standing_verdict(&world);
+        focus.follow_false_death(&world, &false_verdicts(&world, split), split);
 
         let prober = focus.prober();
         let pinged = focus.probe().map(|probe| probe.target);

@@ -138,3 +138,29 @@ fn a_refutation_is_shortened_to_clear_the_arrows() {
         do=1s:crash:n4,8628574us:pause:n3,13242860us:restart:n4,13242860us:resume:n3";
     assert_eq!(text(link, "gossip/Alive").unwrap(), "“I’m alive”");
 }
+
+#[test]
+fn a_verdict_that_a_crash_erased_is_not_blamed() {
+    // D gives up on A first, but nobody believes it.
+    let history = simulate("scenario=bad-link;do=1ms:cut:n1-n4,7500ms:crash:n4,8s:pause:n1");
+    let moment = Moment::new(&history, history.end());
+
+    assert_eq!(moment.target, 1);
+    assert_ne!(moment.prober, 4);
+}
+
+#[test]
+fn a_second_suspicion_shows_its_own_probe() {
+    let history = simulate("indirect-probes=0;suspicion=10s;do=1ms:cut:n1-n4");
+    let mut second_suspicions = 0;
+    for entry in history.entries() {
+        let moment = Moment::new(&history, entry.at);
+        let beliefs = moment.judges().map(|node| node.list.get(moment.target));
+        let suspicions = Vec::from_iter(beliefs.filter(|entry| entry.health == Health::Suspect));
+        if suspicions.iter().any(|entry| entry.incarnation > 0) {
+            second_suspicions += 1;
+            assert!(suspicions.contains(&moment.focus.failure().unwrap().verdict), "{}", entry.at);
+        }
+    }
+    assert!(second_suspicions > 0);
+}
