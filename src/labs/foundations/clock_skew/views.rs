@@ -12,7 +12,11 @@ pub fn views() -> Views {
         View::scene("Last write wins", scene::draw, scene::stats)
             .with_hint("Drag a clock to change the skew, or select a server to act on it.")
             .with_handles(scene::handles),
-        space_time::view("true-time", "All writes", Zoom::WholeRun, true_time::diagram),
+        space_time::view("true-time", "All writes", Zoom::WholeRun, true_time::diagram)
+            .with_legend(&[
+                "An arrow copies a write to another server, or is part of an NTP poll.",
+                "A thick bar is a commit wait.",
+            ]),
         View::picture("log", "Log order", log_order::draw),
         View::picture("clock-error", "Clock error", clock_error::draw)
             .with_summary(clock_error::summary),

@@ -56,11 +56,17 @@ fn title(member: &Member<Swim>) -> String {
     }
 }
 
-/// Draws an entry, with its incarnation if that has room.
+/// Draws an entry, in as much detail as has room.
 fn cell(holder: &Member<Swim>, entry: Entry, bounds: Rect) -> Cell {
     let symbol = entry.health.symbol();
-    let full = format!("{symbol}{}", entry.incarnation);
-    let text = if text_width(&full) <= bounds.width() { full } else { symbol.to_string() };
+    let incarnation = entry.incarnation;
+    let texts = [
+        format!("{symbol} {} {incarnation}", entry.health.name()),
+        format!("{symbol} {incarnation}"),
+        format!("{symbol}{incarnation}"),
+    ];
+    let fitting = texts.into_iter().find(|text| text_width(text) <= bounds.width());
+    let text = fitting.unwrap_or_else(|| symbol.to_string());
 
     let is_taking_part = holder.status == Status::Up && !holder.state.has_left();
     match entry.health {
@@ -106,7 +112,7 @@ mod tests {
     fn a_crashed_member_has_an_empty_row_and_a_dead_column() {
         let scene = draw("do=1s:crash:n2;at=end");
         let texts = ["B/name", "B/A", "A/B", "A/C"].map(|key| scene.text_of(key).unwrap());
-        assert_eq!(texts, ["B down", "", "✗0", "✓0"]);
+        assert_eq!(texts, ["B down", "", "✗ 0", "✓ 0"]);
     }
 
     #[test]

@@ -13,7 +13,7 @@ use crate::clock_skew::{ClockSkew, Operation};
 
 /// The most ticks on a clock that is never set.
 const MAX_TICKS: f64 = 8.0;
-const LEGEND: &str = "Dots are writes, with their timestamps. A cross is lost.\n\
+const LEGEND: &str = "Writes show their timestamps. A cross is a lost one.\n\
     The axis is true time. Ticks are a server’s own clock.";
 
 /// Returns the diagram of a whole run.
