@@ -49,6 +49,7 @@ pub struct Label {
     tone: Tone,
     size: f64,
     is_bold: bool,
+    has_halo: bool,
 }
 
 impl Label {
@@ -61,6 +62,7 @@ impl Label {
             tone,
             size: FONT_SIZE,
             is_bold: true,
+            has_halo: false,
         }
     }
 
@@ -84,6 +86,11 @@ impl Label {
         Self { size, ..self }
     }
 
+    /// Outlines it in the background's color, so that it's legible where a line runs through it.
+    pub fn with_halo(self) -> Self {
+        Self { has_halo: true, ..self }
+    }
+
     /// Estimates the area that it covers.
     pub fn bounds(&self) -> Rect {
         let width = text::width(&self.text) * self.size / FONT_SIZE;
@@ -95,9 +102,12 @@ impl From<Label> for Part {
     fn from(label: Label) -> Self {
         let footprint = Some(label.bounds());
         let class = if label.is_bold { "scene-label" } else { "scene-note" };
-        let text = text_line(label.text, Point::ORIGIN)
+        let mut text = text_line(label.text, Point::ORIGIN)
             .with("text-anchor", label.align.text_anchor())
             .at("font-size", label.size);
+        if label.has_halo {
+            text = text.with("class", "scene-halo");
+        }
 
         let element = placed(class, label.tone, label.anchor).containing([text]);
         Self { layer: Layer::Labels, element, footprint }

@@ -125,7 +125,7 @@ pub struct Arrow {
 pub enum Ending {
     /// It reaches its recipient.
     Delivered,
-    /// It's lost halfway.
+    /// It's lost about halfway.
     Dropped,
     /// It's lost just short of a recipient that can't be reached.
     Refused,

@@ -16,7 +16,7 @@ const GAP: f64 = 6.0;
 /// The distance between two rows of labels.
 const LINE_HEIGHT: f64 = 15.0;
 /// The distance from a lane to the middle of its nearest labels.
-const LABEL_OFFSET: f64 = 12.0;
+const LABEL_OFFSET: f64 = 13.5;
 /// The least space beside a label, so that two don't read as one.
 const LABEL_MARGIN: f64 = 4.0;
 /// The most rows of labels on each side of a lane.
@@ -127,7 +127,7 @@ impl Painter<'_> {
         let Arrow { from, to, ending, .. } = *arrow;
         let reach = match ending {
             Ending::Delivered => 1.0,
-            Ending::Dropped => 0.5,
+            Ending::Dropped => 0.45,
             Ending::Refused => 0.86,
         };
         let point_at = |at: Micros| {
@@ -252,7 +252,7 @@ impl Painter<'_> {
                         .align(align)
                 },
             );
-            scene.add_first_that_fits(self.key("outage", index), labels);
+            scene.add_first_that_fits(self.key("outage", index), labels.map(Label::with_halo));
         }
     }
 
@@ -280,12 +280,12 @@ impl Painter<'_> {
                 (*row, segments.iter().filter(|segment| crosses(**segment, bounds)).count())
             });
             if let Some((_, label)) = best {
-                scene.add(self.key("event", index), label);
+                scene.add(self.key("event", index), label.with_halo());
             }
         }
     }
 
-    /// Returns where an event's label can go, each with the number of rows between it and its lane.
+    /// Returns where an event's label can go, each with a rank. The lowest is the best.
     fn label_places(&self, event: &Event, text: &str) -> Vec<(u8, Label)> {
         let Some(lane) = self.diagram.lanes.get(event.start.lane) else { return Vec::new() };
         let tone = if event.is_lost_by(self.now) { Tone::Red } else { lane.tone };
@@ -308,6 +308,10 @@ impl Painter<'_> {
                 }));
             }
         }
+
+        // The last resort is the lane itself.
+        let beside = self.point(event.start).offset(GAP, 0.0);
+        places.push((rows, Label::new(text, beside, tone).align(Align::Start)));
         places
     }
 
@@ -331,7 +335,7 @@ impl Painter<'_> {
             let point = self.point(position);
             let label = Label::note(reading, point.offset(0.0, LABEL_OFFSET));
             if self.is_shown(position.at) && self.has_room(scene, &label) {
-                scene.add(self.key("tick", index), label);
+                scene.add(self.key("tick", index), label.with_halo());
                 lines.push([point.offset(0.0, -MARKER_RADIUS), point.offset(0.0, MARKER_RADIUS)]);
             }
         }
