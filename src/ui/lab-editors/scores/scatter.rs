@@ -2,7 +2,7 @@
 //! shaded as closed above the point where the watermark passes it, so late scores fall in the
 //! shaded area.
 
-use hb_components::controls::drag_handle::{DragHandle, DragRange};
+use hb_components::controls::drag_handle::{DragRange, DragSlider};
 use hb_components::diagrams::svg_figure::SvgFigure;
 use hb_components::draw::axis::Axis;
 use hb_components::draw::chart::Chart;
@@ -17,6 +17,7 @@ use hb_components::reactive::shared::Shared;
 use hb_labs::windows::params::{self, AccumulationMode, MAX_WATERMARK_DELAY, SECOND, WindowKind};
 use hb_labs::windows::scores::{END_TIME, START_TIME, Score, Span, format_hm, format_hms};
 use hb_labs::windows::{Disposition, FINAL_WATERMARK, Pane, Timing, Windows};
+use hb_sim::Micros;
 use leptos::prelude::*;
 
 use super::handles::ScoreHandles;
@@ -82,27 +83,39 @@ pub fn ScatterFigure(
         let line = snapshot.with(|snapshot| watermark_line(plot(frame.get()), &snapshot.world));
         (line.handle_x, HANDLE_Y)
     });
-    let delay_range = Signal::derive(move || drag_range(plot(frame.get())));
 
     view! {
         <SvgFigure class="windows" frame interactive=true label=description>
             {move || axes(plot(frame.get()))}
             {move || snapshot.with(|snapshot| draw(plot(frame.get()), &snapshot.world))}
-            <DragHandle
-                playback
-                parameter=params::WATERMARK_DELAY
-                label="Watermark delay"
-                drag_range=delay_range
-                at=handle_position
-            >
-                <g class="windows-handle">
-                    <circle class="handle-mark" r="10" />
-                    <path d="M-2 -4L-6 0L-2 4M2 -4L6 0L2 4" />
-                </g>
-            </DragHandle>
+            {watermark_handle(playback, frame, handle_position)}
             <ScoreHandles playback frame />
         </SvgFigure>
     }
+}
+
+/// Renders the handle that sets the watermark's delay, and shows the result.
+fn watermark_handle(playback: Playback, frame: Frame, at: Signal<(f64, f64)>) -> AnyView {
+    let delay = params::WATERMARK_DELAY.untyped();
+    let value = Signal::derive(move || playback.value(delay));
+    let value_text = Signal::derive(move || delay.display(value.get()));
+    let drag_range = Signal::derive(move || drag_range(plot(frame.get())));
+    let on_change = Callback::new(move |(value, _): (i64, bool)| {
+        playback.playing.set(false);
+        playback.set(delay, value);
+        playback.seek(Micros::END);
+        true
+    });
+
+    view! {
+        <DragSlider id=delay.id label=delay.label value value_text on_change drag_range at>
+            <g class="windows-handle">
+                <circle class="handle-mark" r="10" />
+                <path d="M-2 -4L-6 0L-2 4M2 -4L6 0L2 4" />
+            </g>
+        </DragSlider>
+    }
+    .into_any()
 }
 
 fn drag_range(chart: Plot) -> DragRange {
