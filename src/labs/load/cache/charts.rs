@@ -11,7 +11,7 @@ const QUERIES: ChartSpec = ChartSpec::new(
     "Database load",
     Unit::Count,
     &[
-        Series::new("peak queries", Role::Primary, |recording, index| {
+        Series::new("queries", Role::Primary, |recording, index| {
             Some(recording.report.stats(DATABASE, index)?.in_flight.peak as f64)
         }),
         Series::new("connections", Role::Limit, |recording, _| {

@@ -185,8 +185,8 @@ impl StatusBar {
                 y: REGISTRY_Y,
                 tone: REGISTRY,
                 changes_at: params.deregistered_at(),
-                before: "lists it",
-                after: "has removed it",
+                before: "lists C",
+                after: "removed C",
             },
             Self {
                 name: "Stock C",
