@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use hb_labs::election::{Election, LAB, report};
+use hb_labs::election::{Election, LAB, cost};
 use hb_sim::model_check::{CheckStatus, DynModelChecker as _, Limits, ModelChecker};
 use hb_sim::protocol::Protocol as _;
 use hb_sim::specs::{ChangRoberts, SPECS};
@@ -46,7 +46,7 @@ fn ring_messages() -> String {
         }
 
         let mean = ratio(messages.values().sum::<u32>(), u32::try_from(orders).unwrap());
-        let expected = report::ring_messages(u32::try_from(nodes).unwrap());
+        let expected = cost::ring_messages(u32::try_from(nodes).unwrap());
         expect_near(&format!("{nodes} nodes"), mean, expected.average, 1e-9);
         assert_eq!(messages.values().min(), Some(&expected.best));
         assert_eq!(messages.values().max(), Some(&expected.worst));
@@ -72,7 +72,7 @@ fn bully_messages() -> String {
         let crashed = u16::try_from(nodes).unwrap();
         for lowest in 1..crashed {
             let above = u32::from(crashed - lowest);
-            let expected = report::bully_messages(n, above);
+            let expected = cost::bully_messages(n, above);
             assert_eq!(above * above + n - 2, expected);
 
             let mut one_detects = run(nodes, 1, &[]);

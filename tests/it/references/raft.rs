@@ -1,7 +1,7 @@
 //! Validates `raft` against the Raft paper, Ongaro's dissertation, and etcd's quorum tests.
 
 use hb_labs::raft::quorum::{VoteResult, Voters};
-use hb_labs::raft::{Decision, LAB, Message, Note, Raft, report};
+use hb_labs::raft::{Decision, LAB, Message, Note, Raft, queries};
 use hb_sim::protocol::{Cluster, Event, EventKind};
 use hb_sim::{Action, ActionTarget, Config, History, Micros, Random, Run, World as _};
 
@@ -193,7 +193,7 @@ fn lan_without_randomization() -> String {
             let decision = driver.step().and_then(|event| event.note).map(|note| note.decision);
             assert!(!matches!(decision, Some(Decision::VoteGranted(..))), "seed {seed}");
         }
-        report::leader(&driver.world).is_none()
+        queries::leader(&driver.world).is_none()
     });
     let leaderless = leaderless.count();
     expect_eq!(leaderless, RUNS);
@@ -293,7 +293,7 @@ fn figure_7_log_repair() -> String {
         }
         assert_eq!(probes, expected_probes, "skip {skip}");
 
-        let servers = report::servers(&driver.world);
+        let servers = queries::servers(&driver.world);
         let logs: Vec<_> = servers.map(|(_, server)| &server.log).collect();
         let (leader, followers) = logs.split_first().unwrap();
         let converged = followers.iter().filter(|log| *log == leader).count();
@@ -313,7 +313,7 @@ fn figure_8_overwrite() -> String {
         let mut copies = 0;
         let mut committed = false;
         history.replay(|_, world| {
-            let holders: Vec<_> = report::servers(world)
+            let holders: Vec<_> = queries::servers(world)
                 .filter(|(_, server)| server.log.term_at(2) == Some(2))
                 .collect();
             copies = holders.len();

@@ -1,6 +1,6 @@
 //! Randomized fault injection for `raft`. Provides the last row of its validation table.
 
-use hb_labs::raft::{Raft, report};
+use hb_labs::raft::{Raft, queries};
 use hb_sim::protocol::{Cluster, EventKind, Protocol as _, Status, faults};
 use hb_sim::{ActionTarget, Micros, Random, World as _};
 
@@ -167,7 +167,7 @@ impl FaultInjector {
     /// A fault that applies in the current state.
     fn applicable_fault(&mut self) -> (&'static str, ActionTarget) {
         let world = &self.driver.world;
-        let servers: Vec<u16> = report::servers(world).map(|(node, _)| node).collect();
+        let servers: Vec<u16> = queries::servers(world).map(|(node, _)| node).collect();
         let mut nodes = servers.iter().copied();
         if let Some(node) = nodes.find(|node| status(world, *node) == Status::Crashed) {
             return ("restart", ActionTarget::Node(node));
@@ -191,7 +191,7 @@ impl FaultInjector {
 
     /// The number of client operations that got a response.
     fn answered(&self) -> usize {
-        let clients = report::clients(&self.driver.world);
+        let clients = queries::clients(&self.driver.world);
         let operations = clients.flat_map(|(_, client)| client.operations.iter());
         operations.filter(|operation| operation.outcome.is_some()).count()
     }

@@ -6,11 +6,13 @@
 //! quorum and an epoch number that distinguishes elections. Optional leases make leadership expire.
 
 mod bully;
+pub mod cost;
 mod declaration;
 mod explanation;
 mod invariants;
 mod lease;
 mod majority;
+mod metrics;
 mod moment;
 mod narration;
 mod offers;
@@ -19,13 +21,12 @@ pub mod params;
 mod protocol;
 #[cfg(test)]
 mod random_tests;
-pub mod report;
 mod ring;
 pub mod scene;
-mod stats;
 #[cfg(test)]
 mod tests;
 mod timeline;
+mod traffic;
 mod views;
 mod writes;
 

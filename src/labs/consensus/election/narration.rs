@@ -6,8 +6,8 @@ use serde::Serialize;
 use super::bully::{BullyNote, BullyStep};
 use super::lease::LeaseNote;
 use super::majority::VoteNote;
-use super::params::Election;
-use super::protocol::Role;
+use super::params::{Algorithm, Election};
+use super::protocol::{Node, Role};
 use super::ring::RingNote;
 use super::writes::WriteNote;
 use hb_sim::Micros;
@@ -186,4 +186,20 @@ pub(super) fn pluralize(number: u32, noun: &str) -> String {
         1 => format!("1 {noun}"),
         _ => format!("{number} {noun}s"),
     }
+}
+
+/// Returns a short description of a node's state.
+pub(super) fn state(protocol: &Election, node: &Node) -> String {
+    let epoch =
+        (protocol.algorithm == Algorithm::Majority).then(|| format!("epoch {}", node.epoch));
+    let role = match node.role {
+        Role::Leader => None,
+        Role::Follower(leader) => Some(format!("with {}", protocol.name(leader))),
+        Role::Candidate => Some("candidate".to_owned()),
+        Role::Waiting => Some("waiting".to_owned()),
+    };
+    let value = node.value.map(|value| format!("x = {value}"));
+
+    let parts: Vec<String> = [epoch, role, value].into_iter().flatten().collect();
+    parts.join(", ")
 }

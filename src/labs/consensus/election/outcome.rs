@@ -4,12 +4,12 @@ use hb_sim::protocol::{Cluster, DropReason, EventKind, NodeId, Status};
 use hb_sim::{History, Micros};
 
 use super::bully::{BullyNote, BullyStep};
+use super::cost::count_messages;
 use super::invariants::leader_eventually_elected;
 use super::majority::VoteNote;
 use super::moment::Moment;
 use super::narration::{ElectionReason, Note};
 use super::protocol::{Message, Role};
-use super::report::count_messages;
 use super::ring::{RingNote, TokenKind};
 use super::{Algorithm, Election};
 

@@ -11,7 +11,7 @@ use super::outcome::Outcome;
 use super::params::{Algorithm, Election, INITIAL_EPOCH};
 use super::ring::{RingNote, Token, TokenKind};
 use super::writes::VersionVector;
-use super::{Metric, invariants, offers, report};
+use super::{Metric, invariants, metrics, narration, offers};
 use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{
@@ -405,7 +405,7 @@ impl Protocol for Election {
     }
 
     fn state_label(&self, node: &Node) -> Option<String> {
-        Some(report::state(self, node))
+        Some(narration::state(self, node))
     }
 
     fn role(&self, node: &Node) -> Option<&'static str> {
@@ -483,6 +483,6 @@ impl Protocol for Election {
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
-        report::metric(history, metric)
+        metrics::metric(history, metric)
     }
 }

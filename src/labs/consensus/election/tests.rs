@@ -1,10 +1,10 @@
 //! Tests the protocol against the chapter's worked examples, and model checks it with individual
 //! rules disabled.
 
+use super::cost::{self, MessageCounts};
 use super::protocol::Role;
-use super::report::{self, MessageCounts};
 use super::timeline::{IntervalKind, LeaderTimeline};
-use super::{Election, LAB, stats};
+use super::{Election, LAB, traffic};
 use hb_sim::model_check::{
     CheckStatus, Counterexample, DynModelChecker as _, Gap, Limits, ModelChecker,
 };
@@ -34,10 +34,10 @@ fn violations_in(history: &ElectionHistory) -> Vec<&'static str> {
 #[test]
 fn bully_fails_over_in_seven_messages() {
     let history = simulate("scenario=bully");
-    let count_at = |millis| report::count_messages(&history, Micros::from_millis(millis)).total();
+    let count_at = |millis| cost::count_messages(&history, Micros::from_millis(millis)).total();
 
     assert_eq!([1, 11, 41].map(count_at), [2, 4, 7]);
-    let sent = report::count_messages(&history, Micros::END);
+    let sent = cost::count_messages(&history, Micros::END);
     assert_eq!(sent, MessageCounts { election: 4, announcement: 3 });
 
     assert_eq!(history.end().0 / 1_000, 50);
@@ -49,7 +49,7 @@ fn bully_fails_over_in_seven_messages() {
 #[test]
 fn partition_elects_second_bully_leader() {
     let history = simulate("scenario=two-leaders");
-    assert_eq!(report::count_messages(&history, Micros::END).total(), 4);
+    assert_eq!(cost::count_messages(&history, Micros::END).total(), 4);
 
     let leader = Role::Leader;
     let expected = [Role::Follower(2), leader, Role::Follower(5), Role::Follower(5), leader];
@@ -83,7 +83,7 @@ fn ring_message_count_matches_chapter() {
     let history = simulate("scenario=ring");
     assert_eq!(history.start().protocol().ring, [1, 5, 2, 4, 3]);
 
-    let sent = report::count_messages(&history, Micros::END);
+    let sent = cost::count_messages(&history, Micros::END);
     assert_eq!(sent, MessageCounts { election: 12, announcement: 5 });
     assert_eq!(roles_at(&history, 1_000)[4], Role::Leader);
     assert_eq!(violations_in(&history), [""; 0]);
@@ -94,7 +94,7 @@ fn single_initiator_message_count_matches_exercise() {
     let count = |starter: u16| {
         let mut run = parse_run("scenario=orphaned-id;do=;ring-repair=off");
         run.add_action(Action::on_node(0, "miss", starter));
-        report::count_messages(&History::simulate(&run), Micros::END)
+        cost::count_messages(&History::simulate(&run), Micros::END)
     };
 
     assert_eq!(count(1), MessageCounts { election: 11, announcement: 6 });
@@ -188,11 +188,11 @@ fn timeline_shows_split_brain_and_acked_writes() {
 #[test]
 fn descending_ring_message_rows_form_triangle() {
     let history = simulate("scenario=ring;order=descending");
-    let rows = stats::rows(&history, Micros::END);
+    let rows = traffic::rows(&history, Micros::END);
 
-    let count_requests = |row: &stats::Row| {
+    let count_requests = |row: &traffic::Row| {
         let sent = row.sent.iter();
-        sent.filter(|(_, kind)| *kind == stats::MessageKind::Request).count()
+        sent.filter(|(_, kind)| *kind == traffic::MessageKind::Request).count()
     };
     let lengths: Vec<usize> = rows.iter().map(count_requests).collect();
 
@@ -353,7 +353,7 @@ fn a_delayed_write_does_not_replace_a_later_one() {
 fn every_node_has_message_row() {
     for node in 1..=4 {
         let history = simulate(&format!("scenario=bully;first-detector={node}"));
-        assert_eq!(stats::rows(&history, Micros::END).len(), 5);
+        assert_eq!(traffic::rows(&history, Micros::END).len(), 5);
     }
 }
 

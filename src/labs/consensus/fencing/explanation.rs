@@ -6,8 +6,8 @@ use hb_sim::{Explanation, join_names};
 use super::Params;
 use super::client::{client_name, deposit_amount, instances};
 use super::invariants::{FENCED_LOST, ONE_HOLDER, UNFENCED_LOST, VERSIONED_LOST};
+use super::labels::instance_name;
 use super::outcome::{Balances, Cause, Holder, Mistake, Outcome, Rejection};
-use super::report::instance_name;
 
 impl Outcome {
     /// Words the outcome.

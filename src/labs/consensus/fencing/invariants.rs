@@ -3,7 +3,7 @@
 use super::Note;
 use super::account::WritePolicy;
 use super::protocol::Fencing;
-use super::report::{account, clients};
+use super::queries::{account, clients};
 use hb_sim::protocol::{Cluster, NodeId};
 use hb_sim::{Micros, Property, Violation, violated};
 

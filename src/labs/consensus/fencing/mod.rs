@@ -10,18 +10,20 @@ mod client;
 mod declaration;
 mod explanation;
 mod invariants;
+mod labels;
 mod lock;
+mod metrics;
 mod moment;
 mod narration;
 mod offers;
 mod outcome;
 mod params;
 mod protocol;
+mod queries;
 #[cfg(test)]
 mod random_tests;
-mod report;
+mod records;
 pub mod scene;
-mod summary;
 #[cfg(test)]
 mod tests;
 mod views;

@@ -9,7 +9,7 @@ use hb_sim::{History, Micros};
 use super::account::{Account, OPENING_BALANCE, PerAccount, Snapshot, WriteResult};
 use super::client::C1_STEP_TIME;
 use super::protocol::{Message, Node, Timer};
-use super::{C1, C2, Fencing, Note, Params, report};
+use super::{C1, C2, Fencing, Note, Params, queries};
 
 /// The shortest trip that counts as a delay, and not as ordinary latency.
 const NOTABLE_DELAY: Micros = Micros::from_secs(1);
@@ -231,7 +231,7 @@ impl Moment {
 
     /// Returns the account that the scene shows.
     pub fn account(&self) -> Option<&Account> {
-        report::account(&self.world, self.params().shown_account)
+        queries::account(&self.world, self.params().shown_account)
     }
 
     /// Returns the deposits that the account accepted and then lost, in dollars.

@@ -4,8 +4,8 @@ use serde::Serialize;
 
 use super::account::{PerAccount, Snapshot, WritePolicy, WriteResult};
 use super::client::{RETRY_DELAY, instances};
+use super::labels;
 use super::protocol::Fencing;
-use super::report;
 use hb_sim::protocol::{NodeId, Protocol as _};
 use hb_sim::{Micros, join_names};
 
@@ -136,7 +136,7 @@ impl Fencing {
                 format!("requests the balances with token {}", format_token(token))
             }
             Note::ReadCompleted(snapshots, pause) => {
-                format!("reads {}{}", report::format_balances(snapshots), pause_suffix(*pause))
+                format!("reads {}{}", labels::format_balances(snapshots), pause_suffix(*pause))
             }
             Note::StaleToken(token) => format!(
                 "token {} is stale because a later holder has accessed the account; starts over",
@@ -149,7 +149,7 @@ impl Fencing {
             Note::WriteSent { token, amount, seen: snapshots, validity } => format!(
                 "{}adds ${amount} to the balance that was read and writes {} with token {}",
                 clock_check_prefix(*validity),
-                report::format_new_balances(snapshots, *amount),
+                labels::format_new_balances(snapshots, *amount),
                 format_token(token)
             ),
             Note::WriteCompleted(pending) => describe_pending(pending),
@@ -237,7 +237,7 @@ impl Fencing {
         let params = self.params();
         let fence = params.token(fence);
         let [_, fenced, _] = snapshots;
-        let balances = report::format_balances(snapshots);
+        let balances = labels::format_balances(snapshots);
 
         match fenced {
             None => format!(
@@ -347,7 +347,7 @@ fn describe_pending(pending: &PerAccount<bool>) -> String {
 
 /// Formats a bitset of instances as a list of their letters.
 fn format_instances(grants: u8) -> String {
-    let names: Vec<String> = instances(grants).map(report::instance_name).collect();
+    let names: Vec<String> = instances(grants).map(labels::instance_name).collect();
     join_names(&names)
 }
 

@@ -8,7 +8,7 @@ use super::client::Phase;
 use super::invariants::valid_holders;
 use super::moment::{Activity, Fate, LeaseState, Moment};
 use super::protocol::Message;
-use super::{Fencing, Note, report};
+use super::{Fencing, Note, queries};
 
 /// The state of all three accounts, and what happened at the one that is shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -106,7 +106,7 @@ impl Outcome {
 }
 
 fn balances(history: &History<Cluster<Fencing>>, moment: &Moment) -> Balances {
-    let accounts = || report::accounts(&moment.world).into_iter().flatten();
+    let accounts = || queries::accounts(&moment.world).into_iter().flatten();
     let losses =
         accounts().map(|account| (account.policy, account.expected_balance() - account.balance));
     let losses = Vec::from_iter(losses.filter(|(_, amount)| *amount != 0));
@@ -168,20 +168,23 @@ fn rejection(moment: &Moment) -> Option<Cause> {
 }
 
 fn expiry(moment: &Moment) -> Option<Cause> {
-    moment.clients.iter().zip(report::clients(&moment.world)).find_map(|(client, (node, state))| {
-        let lease = client.lease.filter(|_| !client.has_deposited)?;
-        let is_writing = moment.steps.iter().any(|step| {
-            step.client == node && matches!(step.activity, Activity::Write(_, Fate::InFlight(_)))
-        });
+    moment.clients.iter().zip(queries::clients(&moment.world)).find_map(
+        |(client, (node, state))| {
+            let lease = client.lease.filter(|_| !client.has_deposited)?;
+            let is_writing = moment.steps.iter().any(|step| {
+                step.client == node
+                    && matches!(step.activity, Activity::Write(_, Fate::InFlight(_)))
+            });
 
-        let holder = match moment.world.status(node) {
-            _ if is_writing => Holder::Writing,
-            Status::Crashed => Holder::Crashed,
-            _ if state.token() == Some(lease.token) => Holder::Unaware,
-            _ => return None,
-        };
-        (lease.state(moment.at) == LeaseState::Expired).then_some(Cause::Expired(node, holder))
-    })
+            let holder = match moment.world.status(node) {
+                _ if is_writing => Holder::Writing,
+                Status::Crashed => Holder::Crashed,
+                _ if state.token() == Some(lease.token) => Holder::Unaware,
+                _ => return None,
+            };
+            (lease.state(moment.at) == LeaseState::Expired).then_some(Cause::Expired(node, holder))
+        },
+    )
 }
 
 fn waiting(moment: &Moment) -> Option<Cause> {
@@ -197,7 +200,7 @@ fn ending(moment: &Moment) -> Option<Cause> {
         return Some(Cause::Complete { had_late_write: deposits.any(|write| write.is_late) });
     }
 
-    let mut clients = moment.clients.iter().zip(report::clients(&moment.world));
+    let mut clients = moment.clients.iter().zip(queries::clients(&moment.world));
     let (quitter, _) =
         clients.find(|(client, (_, state))| !client.has_deposited && state.phase == Phase::Idle)?;
     Some(Cause::GaveUp(quitter.id))

@@ -9,7 +9,7 @@ use super::lock::{LockService, RedisInstance};
 use super::narration::Note;
 use super::outcome::Outcome;
 use super::params::Params;
-use super::{Metric, invariants, offers, report};
+use super::{Metric, invariants, labels, metrics, offers, queries};
 use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{ActionTarget, Config, Explanation, History, Lab, Micros, Offer, Property, Run};
@@ -195,13 +195,13 @@ impl Protocol for Fencing {
             Message::SetResponse(_, false) => Label::reply("no"),
             Message::Delete(value) => Label::request(format!("delete {}", format_token(value))),
             Message::Read(token) => Label::request(format!("read, token {}", format_token(token))),
-            Message::Balances(_, snapshots) => Label::reply(report::format_balances(snapshots)),
+            Message::Balances(_, snapshots) => Label::reply(labels::format_balances(snapshots)),
             Message::Write(token, amount, snapshots) => Label::request(format!(
                 "set {}, token {}",
-                report::format_new_balances(snapshots, *amount),
+                labels::format_new_balances(snapshots, *amount),
                 format_token(token)
             )),
-            Message::WriteResults(_, results) => Label::reply(report::format_results(results)),
+            Message::WriteResults(_, results) => Label::reply(labels::format_results(results)),
         }
     }
 
@@ -218,7 +218,7 @@ impl Protocol for Fencing {
             C1 | C2 => client_name(node).to_owned(),
             ACCOUNTS => "Storage".to_owned(),
             LOCK if !self.params().redlock => "Lock service".to_owned(),
-            _ => format!("Redis {}", report::instance_name(node)),
+            _ => format!("Redis {}", labels::instance_name(node)),
         }
     }
 
@@ -234,7 +234,7 @@ impl Protocol for Fencing {
     }
 
     fn state_label(&self, node: &Node) -> Option<String> {
-        Some(report::state(self.params(), node))
+        Some(labels::state(self.params(), node))
     }
 
     fn role(&self, node: &Node) -> Option<&'static str> {
@@ -251,7 +251,7 @@ impl Protocol for Fencing {
 
     fn search_bounds(start: &Cluster<Self>, _: &Limits) -> Vec<StateBound<Self>> {
         let attempts = |cluster: &Cluster<Self>| -> usize {
-            report::clients(cluster).map(|(_, client)| client.attempts as usize).sum()
+            queries::clients(cluster).map(|(_, client)| client.attempts as usize).sum()
         };
 
         // A search that starts late still gets one more attempt.
@@ -271,6 +271,6 @@ impl Protocol for Fencing {
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
-        report::metric(history, metric)
+        metrics::metric(history, metric)
     }
 }

@@ -8,7 +8,7 @@ use super::invariants::{FENCED_LOST, ONE_HOLDER, VERSIONED_LOST};
 use super::moment::Moment;
 use super::outcome::{Cause, Outcome};
 use super::protocol::{ACCOUNTS, Node};
-use super::{C1, C2, Fencing, Note, report, scene};
+use super::{C1, C2, Fencing, Note, queries, scene};
 
 type FencingSample<'a> = Sample<'a, Cluster<Fencing>>;
 
@@ -53,7 +53,7 @@ fn check_picture(sample: &FencingSample<'_>) {
 fn check_causes(sample: &FencingSample<'_>) {
     let Sample { world, history, at, .. } = *sample;
     let params = world.protocol().params();
-    let account = report::account(world, params.shown_account).unwrap();
+    let account = queries::account(world, params.shown_account).unwrap();
     let has_deposited =
         |client| account.applied.values().any(|amount| *amount == deposit_amount(client));
     let mut notes = history.events_until(at).filter_map(|event| event.note.as_ref());

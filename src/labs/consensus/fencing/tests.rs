@@ -5,8 +5,8 @@ use std::sync::Arc;
 use super::account::WriteResult;
 use super::params::TokenKind;
 use super::protocol::Message;
-use super::summary::{lock_intervals, write_records};
-use super::{C1, C2, Fencing, LAB, invariants, params, report};
+use super::records::{lock_intervals, write_records};
+use super::{C1, C2, Fencing, LAB, invariants, params, queries};
 use hb_sim::protocol::{Cluster, Scheduled};
 use hb_sim::{History, Micros, World as _};
 
@@ -15,7 +15,7 @@ hb_test_support::lab_helpers!(Cluster<Fencing>);
 /// Returns the final balances of the unfenced, fenced, and versioned accounts.
 fn balances(run: &str) -> [i64; 3] {
     let history = simulate(run);
-    let accounts = report::accounts(history.last()).unwrap();
+    let accounts = queries::accounts(history.last()).unwrap();
     accounts.each_ref().map(|account| account.balance)
 }
 
@@ -95,7 +95,7 @@ fn outcome_explains_ttl_too_short_to_write() {
 #[test]
 fn a_client_that_restarts_after_its_write_only_releases_the_lock() {
     let history = simulate("pause=0ms;do=250ms:crash-keep:n1,260ms:restart:n1");
-    assert!(report::clients(history.last()).all(|(_, client)| client.attempts == 1));
+    assert!(queries::clients(history.last()).all(|(_, client)| client.attempts == 1));
 }
 
 #[test]

@@ -4,9 +4,9 @@ use hb_sim::Explanation;
 use hb_sim::prose::{capitalize, count_of, join_names};
 
 use super::invariants::ONE_VALUE;
+use super::moment::Breach;
+use super::names::{node_name, slot_suffix};
 use super::outcome::{Outcome, Step};
-use super::report::{node_name, slot_suffix};
-use super::story::Breach;
 use super::{Params, Slot, Value};
 
 impl Outcome {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::protocol::{Node, Paxos};
-use super::{Note, report};
+use super::{Note, names, queries};
 use hb_sim::protocol::Cluster;
 use hb_sim::{Property, Violation, violated};
 
@@ -18,7 +18,7 @@ pub(super) const ALL: &[Property<Cluster<Paxos>>] = &[
              for a different value in that slot.",
         )
         .check(single_value_chosen)
-        .tested_when(|world| report::decided_slots(world) > 0, "No value has been chosen."),
+        .tested_when(|world| queries::decided_slots(world) > 0, "No value has been chosen."),
     Property::new(LEARNED_IS_CHOSEN, "Only chosen values are learned")
         .description("A node learns a value only if a majority accepted it in a single ballot.")
         .check(learned_is_chosen)
@@ -32,10 +32,10 @@ fn has_just_learned(world: &Cluster<Paxos>) -> bool {
 fn single_value_chosen(world: &Cluster<Paxos>) -> Result<(), Violation> {
     let params = world.protocol().params();
     for slot in 1..=params.slots {
-        let chosen = report::chosen_values(world, slot);
+        let chosen = queries::chosen_values(world, slot);
         if chosen.len() > 1 {
             let names: Vec<&str> = chosen.iter().map(|value| params.value_name(*value)).collect();
-            let slot_text = report::slot_suffix(params, slot);
+            let slot_text = names::slot_suffix(params, slot);
             return violated(format!("{} are both chosen{slot_text}", names.join(" and ")));
         }
     }
@@ -56,13 +56,13 @@ fn learned_is_chosen(world: &Cluster<Paxos>) -> Result<(), Violation> {
 
         for (&slot, &value) in learned {
             let chosen =
-                chosen_by_slot.entry(slot).or_insert_with(|| report::chosen_values(world, slot));
+                chosen_by_slot.entry(slot).or_insert_with(|| queries::chosen_values(world, slot));
             if !chosen.contains(&value) {
                 return violated(format!(
                     "{} learned {}{}, but no majority accepted that value",
-                    report::node_name(params, node),
+                    names::node_name(params, node),
                     params.value_name(value),
-                    report::slot_suffix(params, slot)
+                    names::slot_suffix(params, slot)
                 ));
             }
         }

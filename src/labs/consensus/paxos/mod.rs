@@ -6,28 +6,31 @@
 //! they are needed.
 
 mod acceptor;
+mod ballots;
 mod declaration;
 mod explanation;
 mod invariants;
 mod learner;
-mod note;
+mod metrics;
+mod moment;
+mod names;
+mod narration;
 mod offers;
 mod outcome;
 mod params;
 pub mod proposer;
 mod protocol;
+mod queries;
 #[cfg(test)]
 mod random_tests;
-mod report;
 pub mod scene;
-mod story;
 #[cfg(test)]
 mod tests;
 mod views;
 
 pub use declaration::LAB;
 use declaration::Metric;
-use note::Note;
+use narration::Note;
 use params::Params;
 pub use params::ValueRule;
 pub use proposer::ValueSource;

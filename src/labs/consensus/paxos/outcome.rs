@@ -3,8 +3,8 @@
 use hb_sim::protocol::{Cluster, NodeId};
 use hb_sim::{History, Micros};
 
-use super::report::{chosen_values, decided_slots, informed_count, is_trying};
-use super::story::{Breach, Standing, Story};
+use super::moment::{Breach, Moment, Standing};
+use super::queries::{chosen_values, decided_slots, informed_count, is_trying};
 use super::{Ballot, FIRST_SLOT, Params, Paxos, Slot, Value};
 
 /// What has been decided.
@@ -49,16 +49,16 @@ impl Outcome {
     /// Reads a run up to `at`.
     pub fn at(history: &History<Cluster<Paxos>>, at: Micros) -> Self {
         let world = history.world_at(at);
-        Self::of(&world, &Story::read(&world, history.entries_until(at), at))
+        Self::of(&world, &Moment::read(&world, history.entries_until(at), at))
     }
 
     /// Picks the outcome from facts that have already been gathered.
-    pub fn of(world: &Cluster<Paxos>, story: &Story) -> Self {
+    pub fn of(world: &Cluster<Paxos>, moment: &Moment) -> Self {
         let params = world.protocol().params();
         for slot in 1..=params.slots {
             let values = Vec::from_iter(chosen_values(world, slot));
             if values.len() > 1 {
-                let cause = story.cause_of_conflict().filter(|_| slot == FIRST_SLOT);
+                let cause = moment.cause_of_conflict().filter(|_| slot == FIRST_SLOT);
                 return Self::Conflict { slot, values, cause };
             }
         }
@@ -66,9 +66,9 @@ impl Outcome {
             return Self::Log(decided_slots(world));
         }
 
-        let step = duel(params, story).unwrap_or_else(|| highest_ballot(params, story));
-        let Some(choice) = story.first(Standing::Chosen) else {
-            let is_abandoned = story.ballot_count > 0
+        let step = duel(params, moment).unwrap_or_else(|| highest_ballot(params, moment));
+        let Some(choice) = moment.first(Standing::Chosen) else {
+            let is_abandoned = moment.ballot_count > 0
                 && !(1..=params.proposers).any(|node| is_trying(world, node));
             return Self::Open(if is_abandoned { Step::Abandoned } else { step });
         };
@@ -84,28 +84,28 @@ impl Outcome {
 }
 
 /// Returns why a duel goes on or how it ended, unless it ended by luck.
-fn duel(params: &Params, story: &Story) -> Option<Step> {
-    let duel = story.duel?;
+fn duel(params: &Params, moment: &Moment) -> Option<Step> {
+    let duel = moment.duel?;
     let loser = params.owner(duel.rejected);
     let rival = params.owner(duel.promised);
 
-    let Some(choice) = story.first(Standing::Chosen) else {
+    let Some(choice) = moment.first(Standing::Chosen) else {
         return Some(Step::Outbid { loser, rival, ballot: duel.promised });
     };
-    if let Some((proposer, ballots)) = story.quitter {
+    if let Some((proposer, ballots)) = moment.quitter {
         return Some(Step::GaveUp { proposer, ballots });
     }
 
     let made_room =
-        choice.ballot == duel.promised && story.backoffs.contains(&(loser, choice.ballot));
+        choice.ballot == duel.promised && moment.backoffs.contains(&(loser, choice.ballot));
     made_room.then_some(Step::BackedOff { loser, winner: rival })
 }
 
-fn highest_ballot(params: &Params, story: &Story) -> Step {
-    let Some(attempt) = story.attempt else { return Step::Opening };
+fn highest_ballot(params: &Params, moment: &Moment) -> Step {
+    let Some(attempt) = moment.attempt else { return Step::Opening };
     let proposer = params.owner(attempt.ballot);
     let Some(value) = attempt.value else {
-        return if story.tallies.is_empty() { Step::Opening } else { Step::Preparing(proposer) };
+        return if moment.tallies.is_empty() { Step::Opening } else { Step::Preparing(proposer) };
     };
 
     if let Some(report) = attempt.ignored_report() {
@@ -113,7 +113,7 @@ fn highest_ballot(params: &Params, story: &Story) -> Step {
     } else if attempt.report.is_some() && value != Value::Proposer(proposer) {
         Step::Adopted(proposer, value)
     } else {
-        let tally = story.tallies.get(&attempt.ballot);
+        let tally = moment.tallies.get(&attempt.ballot);
         Step::Voting(value, tally.map_or(0, |tally| tally.voters.len()))
     }
 }

@@ -5,11 +5,11 @@ use serde::Serialize;
 use super::acceptor::Acceptor;
 use super::declaration::LAB;
 use super::learner::Learner;
-use super::note::Note;
+use super::narration::Note;
 use super::outcome::Outcome;
 use super::params::Params;
 use super::proposer::{Phase, Proposer};
-use super::{Ballot, Metric, Proposal, Proposals, Slot, invariants, offers, report};
+use super::{Ballot, Metric, Proposal, Proposals, Slot, invariants, metrics, names, offers};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{
     ActionTarget, Config, Explanation, History, Lab, Micros, Offer, Property, Random, Run,
@@ -144,16 +144,16 @@ impl Protocol for Paxos {
                 Label::reply(format!("promise {ballot}"))
             }
             Message::Promise(ballot, reported) => {
-                let reported = report::format_proposals(self.params(), reported);
+                let reported = names::format_proposals(self.params(), reported);
                 Label::reply(format!("promise {ballot}, {reported}"))
             }
             Message::Accept(slot, proposal) => Label::request(format!(
                 "accept {}",
-                report::format_proposal(self.params(), *slot, *proposal)
+                names::format_proposal(self.params(), *slot, *proposal)
             )),
             Message::Accepted(slot, proposal) => Label::reply(format!(
                 "accepted {}",
-                report::format_proposal(self.params(), *slot, *proposal)
+                names::format_proposal(self.params(), *slot, *proposal)
             )),
             Message::Nack(ballot, promised) => {
                 Label::reply(format!("rejected {ballot}, promised {promised}"))
@@ -170,7 +170,7 @@ impl Protocol for Paxos {
     }
 
     fn name(&self, node: NodeId) -> String {
-        report::node_name(self.params(), node)
+        names::node_name(self.params(), node)
     }
 
     fn timer_label(&self, timer: Timer) -> Option<String> {
@@ -182,7 +182,7 @@ impl Protocol for Paxos {
     }
 
     fn state_label(&self, node: &Node) -> Option<String> {
-        Some(report::describe_node(self.params(), node))
+        Some(names::describe_node(self.params(), node))
     }
 
     fn role(&self, node: &Node) -> Option<&'static str> {
@@ -228,6 +228,6 @@ impl Protocol for Paxos {
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
-        report::metric(history, metric)
+        metrics::metric(history, metric)
     }
 }

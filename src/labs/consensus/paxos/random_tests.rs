@@ -4,9 +4,10 @@ use hb_sim::protocol::{Cluster, EventKind};
 use hb_test_support::Sample;
 
 use super::invariants::{LEARNED_IS_CHOSEN, ONE_VALUE};
+use super::moment::Breach;
+use super::names::node_name;
 use super::outcome::{Outcome, Step};
-use super::report::{chosen_values, decided_slots, is_trying, node_name};
-use super::story::Breach;
+use super::queries::{chosen_values, decided_slots, is_trying};
 use super::{FIRST_SLOT, Note, Paxos, ValueRule, scene};
 
 type PaxosSample<'a> = Sample<'a, Cluster<Paxos>>;

@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
+use super::metrics::Chosen;
 use super::protocol::Message;
-use super::report::{Chosen, chosen_values};
+use super::queries::chosen_values;
 use super::{Metric, Note, Paxos, Value, invariants};
 use hb_sim::protocol::{Cluster, NodeId, Scheduled};
 use hb_sim::{Micros, World as _};

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::note::{Decision, Note};
-use super::{Raft, report};
+use super::{Raft, queries};
 use hb_sim::protocol::{Cluster, EventKind};
 use hb_sim::{History, Micros};
 use hb_theory::time::span;
@@ -90,7 +90,7 @@ impl Downtime {
     /// Returns a sentence to follow the leader status. It is empty for an election that only sets
     /// up the run.
     pub fn describe(&self, world: &Cluster<Raft>) -> String {
-        let entries = report::leader(world).map_or(0, |(_, server)| server.log.last().index);
+        let entries = queries::leader(world).map_or(0, |(_, server)| server.log.last().index);
         let is_relevant = self.had_leader || entries <= 1;
         if self.duration == Micros::ZERO || !is_relevant {
             return String::new();
@@ -146,7 +146,7 @@ mod tests {
             let mut since = Some(Micros::ZERO);
 
             history.replay(|at, world| {
-                let has_leader = report::leader(world).is_some();
+                let has_leader = queries::leader(world).is_some();
                 since = if has_leader { None } else { since.or(Some(at)) };
                 if let Some(since) = since {
                     let actual = Downtime::latest(&history, at).duration;

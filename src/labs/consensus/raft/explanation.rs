@@ -13,7 +13,7 @@ use super::invariants::{
 use super::log::Command;
 use super::message::ClientOp;
 use super::outcome::{Blocked, DoubleVote, Election, Outcome, Progress, StaleRead, Standing};
-use super::report::describe_write;
+use super::queries::describe_write;
 use super::roster::{describe_command, format_key_value, node_name, server_names};
 use super::status::describe_status;
 

@@ -5,7 +5,7 @@ use super::client::Operation;
 use super::downtime::Downtime;
 use super::log::{Command, Log, Term};
 use super::message::ClientOp;
-use super::report::{clients, find_client, leader, to_micros};
+use super::queries::{clients, find_client, leader, to_micros};
 use super::roster::{format_key_value, node_name};
 use hb_sim::Micros;
 use hb_sim::protocol::{Cluster, NodeId};

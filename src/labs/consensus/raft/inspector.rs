@@ -3,8 +3,8 @@
 
 use super::log::{Entry, EntryId, Index, Log, Term};
 use super::message::{ClientOp, ClientResponse, Message, STALE_TERM, Timer};
+use super::queries::{find_server, leader, servers};
 use super::quorum::{Membership, Voters};
-use super::report::{find_server, leader, servers};
 use super::roster::{describe_command, format_key_value, key_name, node_name};
 use super::server::{Progress, Role, Server};
 use super::{Node, Raft};

@@ -7,7 +7,7 @@ use super::client::Operation;
 use super::log::{EntryId, Index, Log, Term};
 use super::message::{ClientOp, Message};
 use super::note::{Decision, Note};
-use super::report::{clients, find_client, find_server, servers};
+use super::queries::{clients, find_client, find_server, servers};
 use super::roster::{describe_command, format_key_value, node_name};
 use super::server::Server;
 use super::{Node, Raft};

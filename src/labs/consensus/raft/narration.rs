@@ -5,7 +5,7 @@ use super::message::ClientOp;
 use super::note::{ConfChangeError, Decision, Note, SideEffects};
 use super::quorum::Membership;
 use super::roster::{describe_command, format_key_value, node_name, server_names};
-use super::vote_summary;
+use super::vote_counts;
 use hb_theory::time::span;
 
 /// Describes a decision along with its side effects.
@@ -120,11 +120,11 @@ fn describe_decision(decision: &Decision) -> String {
         Decision::AlreadyLeader(term) => format!("is already leader in term {term}"),
         Decision::BecamePreCandidate(term, members) => format!(
             "starts a pre-vote for term {term} without incrementing its own term; it needs {}",
-            vote_summary::quorum(*members)
+            vote_counts::quorum(*members)
         ),
         Decision::BecameCandidate(term, members) => format!(
             "starts an election for term {term}; it needs {}",
-            vote_summary::votes_needed(*members)
+            vote_counts::votes_needed(*members)
         ),
         Decision::VoteIgnoredLeaderAlive(None) => {
             "ignores it, since a leader may have been alive within the minimum election timeout"
@@ -163,11 +163,11 @@ fn describe_decision(decision: &Decision) -> String {
             describe_log_end(*theirs)
         ),
         Decision::VoteCounted(votes, members) => {
-            format!("has {}", vote_summary::vote_count(*votes, *members))
+            format!("has {}", vote_counts::vote_count(*votes, *members))
         }
         Decision::BecameLeader(term, granted, members, noop_index) => format!(
             "wins term {term} with {} and appends a no-op at index {noop_index}",
-            vote_summary::votes_won(*granted, *members)
+            vote_counts::votes_won(*granted, *members)
         ),
         Decision::BecameFollower => "becomes a follower".to_owned(),
         Decision::IgnoredStale => "ignores the late response".to_owned(),
@@ -235,7 +235,7 @@ fn describe_decision(decision: &Decision) -> String {
         Decision::HeartbeatsSent(1) => "sends a heartbeat to 1 follower".to_owned(),
         Decision::HeartbeatsSent(count) => format!("sends heartbeats to {count} followers"),
         Decision::QuorumChecked(active, members, has_quorum) => {
-            vote_summary::check_quorum(*active, *members, *has_quorum)
+            vote_counts::check_quorum(*active, *members, *has_quorum)
         }
         Decision::SnapshotInstalled(last, keeps_suffix) => {
             let rest =

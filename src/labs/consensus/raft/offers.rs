@@ -6,8 +6,8 @@ use hb_sim::{ActionKind, ActionTarget, Micros, Offer, Run, offer};
 use super::declaration::{MEMBERS, READ, TIMEOUT, WRITE};
 use super::dispatch::client_for;
 use super::params::ReadMode;
+use super::queries::{clients, find_server, is_up, leader, servers};
 use super::reachability::are_connected;
-use super::report::{clients, find_server, is_up, leader, servers};
 use super::roster::{READER, S1, node_name};
 use super::{Raft, Server};
 

@@ -7,9 +7,9 @@ use super::invariants::{client_clocks_in_sync, missed_operation};
 use super::log::{Command, EntryId, Index, Term};
 use super::message::ClientOp;
 use super::moment::{Moment, Replica};
+use super::queries::{clients, lost_entry};
 use super::quorum::Voters;
 use super::reachability::is_isolated;
-use super::report::{clients, lost_entry};
 use super::{Decision, Message, Raft, Role};
 
 /// What matters most at one moment.

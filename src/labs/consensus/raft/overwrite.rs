@@ -2,7 +2,7 @@
 //! Servers keep no record of them, so they are recovered from the run's history.
 
 use super::log::{Command, Entry, Index};
-use super::report::find_server;
+use super::queries::find_server;
 use super::{Decision, Raft};
 use hb_sim::protocol::{Cluster, Event, NodeId};
 use hb_sim::{History, Micros};

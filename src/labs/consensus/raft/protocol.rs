@@ -13,7 +13,7 @@ use super::roster::{self, S1};
 use super::step::Step;
 use super::{
     Client, Decision, LAB, Message, Metric, Note, Params, Server, SideEffects, Timer, dispatch,
-    inspector, invariants, message, narration, offers, report, routine, symmetry,
+    inspector, invariants, message, metrics, narration, offers, queries, routine, symmetry,
 };
 use hb_sim::action::{Action, ActionTarget};
 use hb_sim::config::Config;
@@ -293,7 +293,7 @@ impl Protocol for Raft {
     }
 
     fn state_label(&self, node: &Node) -> Option<String> {
-        Some(report::describe_node(node))
+        Some(queries::describe_node(node))
     }
 
     fn role(&self, node: &Node) -> Option<&'static str> {
@@ -359,12 +359,12 @@ impl Protocol for Raft {
     }
 
     fn metric(history: &History<Cluster<Self>>, metric: Metric) -> Option<f64> {
-        report::metric(history, metric)
+        metrics::metric(history, metric)
     }
 
     fn export(history: &History<Cluster<Self>>, format: Format) -> Option<String> {
         match format {
-            Format::Operations => report::operations(history.last())
+            Format::Operations => queries::operations(history.last())
                 .map(|operations| histories::write::edn::<Register>(&operations)),
             _ => None,
         }

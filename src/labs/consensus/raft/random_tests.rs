@@ -8,7 +8,7 @@ use super::invariants::FRESH_READS;
 use super::outcome::{Election, Outcome, Progress, decision};
 use super::params::ReadMode;
 use super::roster::{READER, S1, WRITER, node_name};
-use super::{Decision, Raft, report, scene};
+use super::{Decision, Raft, queries, scene};
 
 type RaftSample<'a> = Sample<'a, Cluster<Raft>>;
 
@@ -36,8 +36,8 @@ fn check_picture(sample: &RaftSample<'_>) {
     for (node, member) in (1..).zip(world.members()) {
         assert_eq!(has_part(node, "clock"), member.clock.error(sample.at) != 0);
     }
-    for (node, server) in report::servers(world) {
-        assert_eq!(has_part(node, "crown"), server.is_leader() && report::is_up(world, node));
+    for (node, server) in queries::servers(world) {
+        assert_eq!(has_part(node, "crown"), server.is_leader() && queries::is_up(world, node));
     }
 }
 
@@ -69,7 +69,7 @@ fn check_causes(sample: &RaftSample<'_>) {
             decided(node, |made| matches!(made, Decision::EntriesAppended(_, _, 1.., _)))
         }),
         Outcome::Leaderless(election) => match election {
-            Election::LeaderCrashed(leader) => won(leader) && !report::is_up(world, leader),
+            Election::LeaderCrashed(leader) => won(leader) && !queries::is_up(world, leader),
             Election::Restarted(server) => won(server) && restarted(server),
             Election::HoldsUp(client, _) => {
                 decided(client, |made| matches!(made, Decision::RequestSent(..)))
@@ -81,10 +81,10 @@ fn check_causes(sample: &RaftSample<'_>) {
             | Election::LogBehind(candidate)
             | Election::TimedOut(candidate) => ran(candidate),
             Election::AllStopped => {
-                report::servers(world).all(|(node, _)| world.status(node) != Status::Up)
+                queries::servers(world).all(|(node, _)| world.status(node) != Status::Up)
             }
             Election::NotStarted | Election::Rivals(_) | Election::SplitVote => {
-                report::leader(world).is_none()
+                queries::leader(world).is_none()
             }
         },
     };
@@ -104,7 +104,7 @@ fn check_safety(sample: &RaftSample<'_>) {
     let is_stale = history.is_violated(FRESH_READS, at);
     assert!(!is_stale || world.protocol().params().read_mode != ReadMode::ReadIndex);
 
-    let operations = report::operations(world).unwrap();
+    let operations = queries::operations(world).unwrap();
     let checked = histories::check(&Register::default(), &operations, SearchLimits::default());
     assert_eq!(matches!(checked.verdict, Verdict::NotLinearizable(_)), is_stale);
 }
@@ -116,7 +116,7 @@ fn check_progress(sample: &RaftSample<'_>) {
     }
 
     sample.assert_recovers(|world| {
-        report::leader(world).is_some_and(|(_, leader)| {
+        queries::leader(world).is_some_and(|(_, leader)| {
             leader.log.term_at(leader.commit_index) == Some(leader.current_term)
         })
     });

@@ -1,8 +1,8 @@
 //! Network reachability. The user can see a partition long before any server or client detects it.
 
 use super::Raft;
+use super::queries::{clients, find_server, is_up, leaders};
 use super::quorum::Voters;
-use super::report::{clients, find_server, is_up, leaders};
 use super::roster::node_name;
 use super::server::Server;
 use hb_sim::protocol::{Cluster, NodeId};

@@ -11,11 +11,11 @@ use super::failover;
 use super::inspector::election_timer;
 use super::log::Index;
 use super::narration::entries_are;
+use super::queries::{find_server, is_up, leaders, servers};
 use super::reachability::{describe_blocked_client, is_isolated};
-use super::report::{find_server, is_up, leaders, servers};
 use super::roster::node_name;
 use super::server::{Role, Server};
-use super::vote_summary;
+use super::vote_counts;
 use hb_sim::Micros;
 use hb_sim::prose::join_names;
 use hb_sim::protocol::{Cluster, NodeId, Status};
@@ -105,7 +105,7 @@ fn describe_election(world: &Cluster<Raft>, downtime: &Downtime) -> String {
         ": {} is a candidate in term {} with {}{refusals}",
         node_name(node),
         server.current_term,
-        vote_summary::votes_so_far(votes.yes, server.members)
+        vote_counts::votes_so_far(votes.yes, server.members)
     )
 }
 

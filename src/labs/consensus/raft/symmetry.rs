@@ -3,8 +3,8 @@
 
 use super::log::{Command, Entries, Entry};
 use super::message::{ClientResponse, Message};
+use super::queries::clients;
 use super::quorum::{Membership, Voters};
-use super::report::clients;
 use super::roster::S1;
 use super::server::{LeadershipTransfer, Role, Server, Votes};
 use super::state_machine::Snapshot;

@@ -2,7 +2,7 @@
 //! `tests/it/references/`.
 
 use super::log::Index;
-use super::report::{leader, operations, servers};
+use super::queries::{leader, operations, servers};
 use super::*;
 use hb_sim::export::Format;
 use hb_sim::model_check::{CheckStatus, Counterexample, DynModelChecker, Limits};

@@ -2,18 +2,20 @@
 
 mod layout;
 mod links;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod wording;
 
 use hb_diagram::scene::{
-    self, Actor, Align, Callout, Canvas, Icon, Label, Link, Pill, Point, Route, Scene, Sign, Stat,
+    self, Actor, Align, Callout, Canvas, Icon, Label, Link, Pill, Point, Route, Scene, Sign,
     Symbol, Target, Tone,
 };
 use hb_sim::protocol::{Cluster, Member, NodeId, Protocol as _, Status};
 use hb_sim::{History, Micros};
 
 use self::layout::{Corner, Layout, Place, Tier};
+pub use self::stats::stats;
 use super::Election;
 use super::moment::Moment;
 use super::outcome::Outcome;
@@ -53,17 +55,6 @@ pub fn draw(history: &History<Cluster<Election>>, at: Micros, canvas: Canvas) ->
     painter.links();
     painter.flights();
     painter.scene
-}
-
-/// Returns how many nodes think they lead as of `at`, and how many of them can save a write.
-pub fn stats(history: &History<Cluster<Election>>, at: Micros) -> Vec<Stat> {
-    let moment = Moment::read(history, at);
-    let tone = if moment.active.len() == 1 { Tone::Ink } else { Tone::Red };
-
-    vec![
-        Stat::new("Nodes claiming to lead", moment.leaders.len().to_string(), Tone::Ink),
-        Stat::new("Leaders able to save", moment.active.len().to_string(), tone),
-    ]
 }
 
 /// Adds the parts of one moment to a scene.

@@ -3,8 +3,8 @@
 use leptos::prelude::*;
 
 use super::ElectionPlayer;
-use crate::election::report;
-use crate::election::stats::{self, MessageKind, Row};
+use crate::election::cost;
+use crate::election::traffic::{self, MessageKind, Row};
 use hb_components::draw::shape::html;
 use hb_components::layout::figure::FullLabOnly;
 use hb_components::player::snapshot::current_snapshot;
@@ -16,13 +16,13 @@ pub fn Messages(player: ElectionPlayer) -> impl IntoView {
     let until = Memo::new(move |_| snapshot.with(|snapshot| snapshot.from));
     let rows = Memo::new(move |_| {
         let until = until.get();
-        player.history.with(|history| stats::rows(history, until))
+        player.history.with(|history| traffic::rows(history, until))
     });
     let summary = Memo::new(move |_| {
         let until = until.get();
         player.history.with(|history| {
             let protocol = history.start().protocol();
-            report::describe_message_counts(protocol, report::count_messages(history, until))
+            cost::describe_message_counts(protocol, cost::count_messages(history, until))
         })
     });
 

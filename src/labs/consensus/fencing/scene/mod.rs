@@ -2,13 +2,14 @@
 
 mod layout;
 mod rows;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod wording;
 
 use hb_diagram::scene::{
-    Actor, Align, Canvas, Fault, Icon, Label, Link, Mark, Pill, Rect, Route, Scene, Sign, Stat,
-    Symbol, Target, Tone,
+    Actor, Align, Canvas, Fault, Icon, Label, Link, Mark, Pill, Rect, Route, Scene, Sign, Symbol,
+    Target, Tone,
 };
 use hb_sim::protocol::{Cluster, NodeId, Status};
 use hb_sim::{ActionTarget, History, Micros};
@@ -16,12 +17,13 @@ use hb_theory::time::span;
 
 use self::layout::{Layout, MAX_ROWS, outward};
 use self::rows::Placed;
-use super::account::{INITIAL_TOKEN, OPENING_BALANCE, WritePolicy};
+pub use self::stats::stats;
+use super::account::{OPENING_BALANCE, WritePolicy};
 use super::client::deposit_amount;
 use super::moment::{Activity, Depositor, Fate, LeaseState, Moment, Step};
 use super::outcome::Outcome;
 use super::protocol::{ACCOUNTS, INSTANCES, LOCK};
-use super::{C1, Fencing, report};
+use super::{C1, Fencing, labels};
 
 /// The color of a pause or a delay.
 const STALL: Tone = Tone::Gold;
@@ -65,35 +67,6 @@ pub fn draw(history: &History<Cluster<Fencing>>, at: Micros, canvas: Canvas) -> 
     }
     painter.clocks();
     painter.scene
-}
-
-/// Returns the shown account's balance, what it should be, and what it checks, as of `at`.
-pub fn stats(history: &History<Cluster<Fencing>>, at: Micros) -> Vec<Stat> {
-    let moment = Moment::new(history, at);
-    let Some(account) = moment.account() else { return Vec::new() };
-    let tone = if moment.lost() > 0 { Tone::Red } else { Tone::Ink };
-    let mut stats = vec![
-        Stat::new("Balance", format!("${}", account.balance), tone),
-        Stat::new("Correct balance", format!("${}", account.expected_balance()), Tone::Ink),
-    ];
-
-    // A Redlock value names a client's attempt, so there is none before the first read.
-    let is_unset = moment.params().redlock
-        && account.fence == INITIAL_TOKEN
-        && moment.steps.iter().all(|step| step.is_stall());
-    let fence = if is_unset {
-        "none".to_owned()
-    } else {
-        format!("token {}", moment.params().token(account.fence))
-    };
-    stats.extend(match account.policy {
-        WritePolicy::Unfenced => None,
-        WritePolicy::Fenced => Some(Stat::new("Fence", fence, Tone::Ink)),
-        WritePolicy::Versioned => {
-            Some(Stat::new("Version", account.version.to_string(), Tone::Ink))
-        }
-    });
-    stats
 }
 
 /// Adds the parts of one moment to a scene.
@@ -153,7 +126,7 @@ impl Painter<'_> {
             let tone = self.moment.key_owner(node).map_or(Tone::Gray, tone_of);
             self.node(node, Icon::Server, bounds, tone);
             self.scene
-                .add(format!("{name}/name"), Label::name(report::instance_name(node), bounds));
+                .add(format!("{name}/name"), Label::name(labels::instance_name(node), bounds));
         }
     }
 

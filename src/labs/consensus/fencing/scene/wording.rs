@@ -5,8 +5,8 @@ use hb_sim::Micros;
 
 use crate::fencing::account::WritePolicy;
 use crate::fencing::client::{deposit_amount, instances};
+use crate::fencing::labels;
 use crate::fencing::moment::{Activity, Depositor, LeaseState, Moment, Step, Write};
-use crate::fencing::report;
 
 /// Formats a duration to a tenth of a second.
 fn seconds(duration: Micros) -> String {
@@ -34,7 +34,7 @@ pub fn grant(moment: &Moment, client: &Depositor) -> Option<String> {
     let is_held = lease.state(moment.at) == LeaseState::Held;
 
     if moment.params().redlock {
-        let names: Vec<String> = instances(client.instances).map(report::instance_name).collect();
+        let names: Vec<String> = instances(client.instances).map(labels::instance_name).collect();
         is_held.then(|| names.join(" "))
     } else if moment.params().shown_account == WritePolicy::Fenced {
         Some(format!("token {}", lease.token))

@@ -7,9 +7,9 @@ use hb_sim::protocol::NodeId;
 use super::layout::extending;
 use super::{Painter, value_tone, wording};
 use crate::paxos::Ballot;
+use crate::paxos::moment::{Exchange, Standing, Transit};
+use crate::paxos::names::node_name;
 use crate::paxos::protocol::Message;
-use crate::paxos::report::node_name;
-use crate::paxos::story::{Exchange, Standing, Transit};
 
 /// More links than this are too close together to pick one out.
 const MAX_LINK_TARGETS: u16 = 12;
@@ -39,7 +39,7 @@ impl Painter<'_> {
                 self.scene.add_target(Target::link(proposer, acceptor, name, route));
             }
 
-            match self.story.exchanges.get(&(proposer, acceptor)) {
+            match self.moment.exchanges.get(&(proposer, acceptor)) {
                 None => self.scene.add(key, Link::idle(route)),
                 Some(exchange) => {
                     let (text, tone) = wording::exchange(params, exchange);
@@ -78,8 +78,8 @@ impl Painter<'_> {
     /// Returns the ballot that chose a value, and a rival's later ballot that heard of that value.
     fn reported_sequence(&self) -> Option<[Ballot; 2]> {
         let params = self.layout.params;
-        let earlier = self.story.first(Standing::Chosen)?;
-        let later = self.story.attempt?;
+        let earlier = self.moment.first(Standing::Chosen)?;
+        let later = self.moment.attempt?;
 
         let is_rival = params.owner(earlier.ballot) != params.owner(later.ballot);
         let has_heard = later.report?.value == earlier.value;
@@ -136,7 +136,7 @@ impl Painter<'_> {
     /// Keeps the reported vote that a proposer adopted or ignored on screen, beside their link.
     pub(super) fn report(&mut self) {
         let params = self.layout.params;
-        let Some(attempt) = self.story.attempt else { return };
+        let Some(attempt) = self.moment.attempt else { return };
         let Some(report) = attempt.report else { return };
 
         let proposer = params.owner(attempt.ballot);

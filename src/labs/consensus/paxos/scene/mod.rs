@@ -2,37 +2,39 @@
 
 mod layout;
 mod messages;
+mod stats;
 #[cfg(test)]
 mod tests;
 mod votes;
 mod wording;
 
 use hb_diagram::Kind;
-use hb_diagram::scene::{Actor, Align, Canvas, Icon, Label, Rect, Scene, Stat, Target, Tone};
+use hb_diagram::scene::{Actor, Align, Canvas, Icon, Label, Rect, Scene, Target, Tone};
 use hb_sim::protocol::{Cluster, NodeId, Status};
 use hb_sim::{History, Micros};
 
 use self::layout::{LINE, Layout};
+pub use self::stats::stats;
 use super::acceptor::Acceptor;
 use super::learner::Learner;
+use super::moment::Moment;
+use super::names::{node_name, role_and_tag};
 use super::outcome::Outcome;
 use super::proposer::Proposer;
 use super::protocol::Node;
-use super::report::{chosen_values, node_name, role_and_tag};
-use super::story::Story;
-use super::{NO_BALLOT, Note, Paxos, Value};
+use super::{NO_BALLOT, Paxos, Value};
 
 /// Draws the proposers, the acceptors, and what is chosen as of `at`.
 pub fn draw(history: &History<Cluster<Paxos>>, at: Micros, canvas: Canvas) -> Scene {
     let at = at.min(history.end());
     let world = history.world_at(at);
     let past = history.entries().get(..history.count_until(at)).unwrap_or_default();
-    let story = Story::read(&world, past, at);
+    let moment = Moment::read(&world, past, at);
 
     let layout = Layout { canvas, params: world.protocol().params() };
-    let explanation = Outcome::of(&world, &story).explain(layout.params);
+    let explanation = Outcome::of(&world, &moment).explain(layout.params);
     let scene = Scene::new(canvas, wording::description(&world, &explanation.headline));
-    let mut painter = Painter { scene, layout, world: &world, story: &story };
+    let mut painter = Painter { scene, layout, world: &world, moment: &moment };
 
     for (node, state) in (1..).zip(world.states()) {
         match state {
@@ -44,7 +46,7 @@ pub fn draw(history: &History<Cluster<Paxos>>, at: Micros, canvas: Canvas) -> Sc
     painter.acceptors_title();
 
     if let Some(text) = explanation.callout {
-        let tone = if story.has_conflict() { Tone::Red } else { Tone::Ink };
+        let tone = if moment.has_conflict() { Tone::Red } else { Tone::Ink };
         painter.scene.add("callout", layout.callout(&text).tone(tone));
     }
 
@@ -58,31 +60,6 @@ pub fn draw(history: &History<Cluster<Paxos>>, at: Micros, canvas: Canvas) -> Sc
         painter.links(proposer);
     }
     painter.scene
-}
-
-/// Returns what is chosen as of `at`, and how many ballots that took, or messages for a log.
-pub fn stats(history: &History<Cluster<Paxos>>, at: Micros) -> Vec<Stat> {
-    let world = history.world_at(at);
-    let params = world.protocol().params();
-    let past = history.entries().iter().take(history.count_until(at));
-    let ballots = past.filter(|entry| matches!(entry.event.note, Some(Note::BallotStarted(..))));
-
-    let chosen: Vec<_> = (1..=params.slots).map(|slot| chosen_values(&world, slot)).collect();
-    let tone = if chosen.iter().any(|values| values.len() > 1) { Tone::Red } else { Tone::Ink };
-    if let [values] = &chosen[..] {
-        let context = if values.len() > 1 {
-            Stat::new("Values allowed", "1", Tone::Ink)
-        } else {
-            Stat::new("Ballots started", ballots.count().to_string(), Tone::Ink)
-        };
-        return vec![Stat::new("Values chosen", values.len().to_string(), tone), context];
-    }
-
-    let decided = chosen.iter().filter(|values| !values.is_empty()).count();
-    vec![
-        Stat::new("Slots decided", format!("{decided} of {}", chosen.len()), tone),
-        Stat::new("Messages", world.messages_sent().to_string(), Tone::Ink),
-    ]
 }
 
 /// Returns the color of a proposer, which is also the name of its value.
@@ -103,7 +80,7 @@ struct Painter<'a> {
     scene: Scene,
     layout: Layout<'a>,
     world: &'a Cluster<Paxos>,
-    story: &'a Story,
+    moment: &'a Moment,
 }
 
 impl Painter<'_> {
@@ -126,7 +103,7 @@ impl Painter<'_> {
         let title = Label::new(&name, anchor, Tone::Ink);
         self.scene.add(format!("{name}/name"), title.size(size).align(align));
 
-        let (state, tone) = wording::proposer_state(self.world, self.story, node, proposer);
+        let (state, tone) = wording::proposer_state(self.world, self.moment, node, proposer);
         let state = Label::new(state, anchor.offset(0.0, LINE), tone);
         self.scene.add(format!("{name}/state"), state.size(size).align(align));
     }

@@ -3,7 +3,7 @@
 use hb_test_support::{assert_scene_fits, assert_scene_fits_at_samples};
 
 use super::*;
-use crate::paxos::LAB;
+use crate::paxos::{LAB, Note};
 
 hb_test_support::lab_helpers!(Cluster<Paxos>);
 

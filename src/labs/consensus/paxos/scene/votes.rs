@@ -5,9 +5,9 @@ use hb_sim::protocol::NodeId;
 
 use super::{Painter, value_tone};
 use crate::paxos::Value;
+use crate::paxos::moment::Standing;
 use crate::paxos::protocol::Node;
-use crate::paxos::report::{self, chosen_values};
-use crate::paxos::story::Standing;
+use crate::paxos::queries::{self, chosen_values};
 
 /// How many ballots have room.
 const MAX_BALLOTS: usize = 2;
@@ -17,7 +17,7 @@ pub(super) const PADDING: f64 = 8.0;
 impl Painter<'_> {
     /// Draws the ballots that chose a value, and then the latest ones.
     pub(super) fn ballots(&mut self) {
-        let mut shown: Vec<_> = self.story.tallies.iter().collect();
+        let mut shown: Vec<_> = self.moment.tallies.iter().collect();
         shown.sort_by_key(|(ballot, tally)| {
             (tally.standing == Standing::Chosen, tally.standing.is_new_choice(), **ballot)
         });
@@ -26,7 +26,7 @@ impl Painter<'_> {
 
         // An empty row shows where the first votes will go.
         if shown.is_empty() {
-            let ballot = self.story.attempt.map_or(1, |attempt| attempt.ballot);
+            let ballot = self.moment.attempt.map_or(1, |attempt| attempt.ballot);
             let row = self.layout.row(0);
             self.scene.add("ballot/none/band", Group { bounds: row, tone: Tone::Gray });
             self.row_labels("ballot/none", row, format!("Ballot {ballot}"), Standing::Open(0));
@@ -44,7 +44,7 @@ impl Painter<'_> {
 
             // In a conflict, the order of the two ballots matters more than their numbers.
             let title = match index {
-                _ if !self.story.has_conflict() => format!("Ballot {ballot}"),
+                _ if !self.moment.has_conflict() => format!("Ballot {ballot}"),
                 0 => "Earlier".to_owned(),
                 _ => "Later".to_owned(),
             };
@@ -74,7 +74,7 @@ impl Painter<'_> {
             }
 
             // Votes in different ballots don't add up.
-            let latest = report::votes(self.world, slot).pop_last();
+            let latest = queries::votes(self.world, slot).pop_last();
             let votes = latest.map_or(0, |(_, votes)| votes.voters.len());
             let standing = match chosen.len() {
                 0 => Standing::Open(votes),

@@ -7,25 +7,25 @@ use hb_sim::protocol::{Cluster, NodeId, Status};
 
 use super::{proposer_tone, value_tone};
 use crate::paxos::acceptor::Acceptor;
+use crate::paxos::moment::{Attempt, Exchange, Moment, Transit};
+use crate::paxos::names::{node_name, role_and_tag};
 use crate::paxos::proposer::{Phase, Proposer};
 use crate::paxos::protocol::{Message, Node};
-use crate::paxos::report::{node_name, role_and_tag};
-use crate::paxos::story::{Attempt, Exchange, Story, Transit};
 use crate::paxos::{FIRST_SLOT, NO_BALLOT, Params, Paxos, Proposal, Slot, Value};
 
 /// Returns what a proposer is doing, and the color to say it in.
 pub(super) fn proposer_state(
     world: &Cluster<Paxos>,
-    story: &Story,
+    moment: &Moment,
     node: NodeId,
     proposer: &Proposer,
 ) -> (String, Tone) {
     let params = world.protocol().params();
-    let ignored = story
+    let ignored = moment
         .attempt
         .filter(|attempt| params.owner(attempt.ballot) == node)
         .and_then(Attempt::ignored_report);
-    if let Some(report) = ignored.filter(|_| story.has_conflict()) {
+    if let Some(report) = ignored.filter(|_| moment.has_conflict()) {
         let (_, letter) = role_and_tag(params, report.acceptor);
         return (format!("✗ ignored {letter}"), Tone::Red);
     }

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 
 use super::PaxosPlayer;
-use crate::paxos::report::{AcceptorResponses, BallotSummary, Rejected, ballot_summaries};
+use crate::paxos::ballots::{AcceptorResponses, BallotSummary, Rejected, ballot_summaries};
 use crate::paxos::{Params, Value};
 use hb_components::draw::shape::html;
 

@@ -9,7 +9,7 @@ use super::layout::{LINE_HEIGHT, Layout};
 use super::{FOLLOWER, LEADER};
 use crate::raft::Raft;
 use crate::raft::moment::{Moment, Replica};
-use crate::raft::report::find_server;
+use crate::raft::queries::find_server;
 use crate::raft::roster::describe_command;
 
 /// A change of leader that erased the only copy of a write.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::protocol::Paxos;
-use super::{Ballot, NO_BALLOT, Proposal, Proposals, Slot, Value, report};
+use super::{Ballot, NO_BALLOT, Proposal, Proposals, Slot, Value, names};
 use hb_sim::Micros;
 
 /// The decision a handler made.
@@ -79,33 +79,33 @@ impl Paxos {
             }
             Note::Promised(ballot, reported) => format!(
                 "promises ballot {ballot} and reports what it has accepted: {}",
-                report::format_proposals(params, reported)
+                names::format_proposals(params, reported)
             ),
             Note::PrepareRejected(ballot, promised) => {
                 format!("rejects ballot {ballot}: it already promised the higher ballot {promised}")
             }
             Note::Accepted(slot, proposal, promised) if proposal.ballot < *promised => format!(
                 "accepts {} even though it promised ballot {promised}",
-                report::format_proposal(params, *slot, *proposal)
+                names::format_proposal(params, *slot, *proposal)
             ),
             Note::Accepted(slot, proposal, _) => format!(
                 "accepts {}; it hasn’t promised a higher ballot",
-                report::format_proposal(params, *slot, *proposal)
+                names::format_proposal(params, *slot, *proposal)
             ),
             Note::AcceptRejected(slot, proposal, promised) => format!(
                 "rejects {}: it already promised ballot {promised}",
-                report::format_proposal(params, *slot, *proposal)
+                names::format_proposal(params, *slot, *proposal)
             ),
             Note::AcceptanceCounted(slot, proposal, count) => format!(
                 "{} has {count} of {majority} required votes",
-                report::format_proposal(params, *slot, *proposal)
+                names::format_proposal(params, *slot, *proposal)
             ),
             Note::StaleAcceptance(ballot) => {
                 format!("has abandoned ballot {ballot} and ignores its votes")
             }
             Note::Learned(slot, proposal) => format!(
                 "a majority has accepted {}, so it is chosen",
-                report::format_proposal(params, *slot, *proposal)
+                names::format_proposal(params, *slot, *proposal)
             ),
         }
     }
@@ -125,7 +125,7 @@ impl Paxos {
         let reports = if reported.is_empty() {
             "no values were reported".to_owned()
         } else {
-            format!("acceptors reported {}", report::format_proposals(params, reported))
+            format!("acceptors reported {}", names::format_proposals(params, reported))
         };
 
         format!(

@@ -1,15 +1,10 @@
-//! Election results as metrics and text: who follows whom, and how the message count compares with
-//! theory.
+//! How many messages an election takes, in a run and in theory.
 
-use super::Metric;
-use super::invariants::{active_leaders, self_declared_leaders};
-use super::narration::{Note, pluralize};
+use super::narration::pluralize;
 use super::params::{Algorithm, Election};
-use super::protocol::{Node, Role};
-use super::stats::{self, MessageKind};
-use super::writes::WriteNote;
-use hb_sim::protocol::{Cluster, Event, Protocol as _};
-use hb_sim::{Entry, History, Micros};
+use super::traffic::{self, MessageKind};
+use hb_sim::protocol::Cluster;
+use hb_sim::{History, Micros};
 
 /// Counts of election messages at send time, including those sent to crashed nodes. Excludes
 /// heartbeats, acks, and writes.
@@ -39,7 +34,7 @@ impl MessageCounts {
 /// Counts the election messages sent up to time `until`.
 pub fn count_messages(history: &History<Cluster<Election>>, until: Micros) -> MessageCounts {
     let mut counts = MessageCounts::default();
-    let rows = stats::rows(history, until);
+    let rows = traffic::rows(history, until);
     for (_, kind) in rows.iter().flat_map(|row| &row.sent) {
         counts.add(*kind);
     }
@@ -84,22 +79,6 @@ fn majority_messages(n: u32) -> u32 {
     3 * n.saturating_sub(1)
 }
 
-/// Returns a short description of a node's state.
-pub(super) fn state(protocol: &Election, node: &Node) -> String {
-    let epoch =
-        (protocol.algorithm == Algorithm::Majority).then(|| format!("epoch {}", node.epoch));
-    let role = match node.role {
-        Role::Leader => None,
-        Role::Follower(leader) => Some(format!("with {}", protocol.name(leader))),
-        Role::Candidate => Some("candidate".to_owned()),
-        Role::Waiting => Some("waiting".to_owned()),
-    };
-    let value = node.value.map(|value| format!("x = {value}"));
-
-    let parts: Vec<String> = [epoch, role, value].into_iter().flatten().collect();
-    parts.join(", ")
-}
-
 /// Describes the election messages sent so far and compares them with theory.
 pub fn describe_message_counts(protocol: &Election, counts: MessageCounts) -> String {
     let n = u32::from(protocol.node_count());
@@ -134,28 +113,4 @@ pub fn describe_message_counts(protocol: &Election, counts: MessageCounts) -> St
             majority_messages(n),
         ),
     }
-}
-
-/// Returns whether the entry is a leader acknowledging a write.
-fn is_write_ack(entry: &&Entry<Event<Election>>) -> bool {
-    let note = entry.event.note;
-    matches!(note, Some(Note::Write(WriteNote::Committed(..) | WriteNote::AckedLocally(_))))
-}
-
-/// Returns the value of the named metric at the end of the run.
-pub(super) fn metric(history: &History<Cluster<Election>>, metric: Metric) -> Option<f64> {
-    let world = history.last();
-    let counts = || count_messages(history, Micros::END);
-    Some(match metric {
-        Metric::ActiveLeaders => active_leaders(world).len() as f64,
-        Metric::SelfDeclaredLeaders => self_declared_leaders(world).count() as f64,
-        Metric::MessagesToDecide => f64::from(counts().election),
-        Metric::Messages => f64::from(counts().total()),
-        Metric::AcknowledgedWrites => history.entries().iter().filter(is_write_ack).count() as f64,
-        Metric::Leader => match &active_leaders(world)[..] {
-            [leader] => f64::from(*leader),
-            // The metric is defined as 0, which is no node's ID, unless exactly one is active.
-            _ => 0.0,
-        },
-    })
 }

@@ -6,12 +6,12 @@ use hb_sim::protocol::{Cluster, Envelope, Event, EventKind, NodeId};
 use hb_sim::{Entry, Micros};
 
 use super::protocol::Message;
-use super::report::{Votes, decision_time, votes};
+use super::queries::{Votes, decision_time, votes};
 use super::{Ballot, FIRST_SLOT, Note, Params, Paxos, Proposal, Value};
 
 /// The ballots and messages up to one moment. Values are those of the first slot.
 #[derive(Debug, Default)]
-pub(super) struct Story {
+pub(super) struct Moment {
     /// The last message that mattered between each proposer and acceptor.
     pub exchanges: BTreeMap<(NodeId, NodeId), Exchange>,
     /// How many ballots have started.
@@ -131,35 +131,35 @@ pub(super) enum Breach {
     LostState(NodeId),
 }
 
-impl Story {
+impl Moment {
     /// Reads the events that led to `world`, which is the cluster as of `at`.
     pub fn read(world: &Cluster<Paxos>, past: &[Entry<Event<Paxos>>], at: Micros) -> Self {
         let params = world.protocol().params();
-        let mut story = Self::default();
+        let mut moment = Self::default();
         let decided_at = decision_time(params, past);
 
         for Entry { event, at: time, .. } in past {
-            story.record_event(event);
+            moment.record_event(event);
 
             let Some(note) = &event.note else { continue };
-            story.record_ballot(event.node, note);
-            story.record_acceptor(event.node, note);
+            moment.record_ballot(event.node, note);
+            moment.record_acceptor(event.node, note);
             if decided_at.is_none_or(|decided_at| *time < decided_at) {
-                story.record_duel(params, event.node, note);
+                moment.record_duel(params, event.node, note);
             }
         }
 
         let mut flights: Vec<_> = world.in_flight().collect();
         flights.sort_by_key(|(_, envelope)| envelope.id);
         for (arrives_at, envelope) in flights {
-            story.record_message(
+            moment.record_message(
                 envelope,
                 Transit::InFlight(at.progress(envelope.sent, arrives_at)),
             );
         }
 
-        story.tallies = tallies(world);
-        story
+        moment.tallies = tallies(world);
+        moment
     }
 
     /// Returns the first ballot with this standing, and its value.

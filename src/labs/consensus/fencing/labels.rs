@@ -1,64 +1,12 @@
-//! Run results as metrics and text: node states and balances.
+//! Short labels for nodes, balances, and the results of writes.
 
-use super::Metric;
-use super::account::{Account, Accounts, PerAccount, Snapshot, WritePolicy, WriteResult};
+use hb_sim::join_names;
+use hb_sim::protocol::NodeId;
+
+use super::account::{PerAccount, Snapshot, WriteResult};
 use super::client::{Phase, client_name};
 use super::params::Params;
-use super::protocol::{Fencing, LOCK, Node};
-use super::summary::{WriteRecord, lock_intervals, write_records};
-use hb_sim::protocol::{Cluster, NodeId};
-use hb_sim::{History, join_names};
-
-/// Returns the clients and their IDs.
-pub(super) fn clients(world: &Cluster<Fencing>) -> impl Iterator<Item = (NodeId, &super::Client)> {
-    (1..).zip(world.states()).filter_map(|(id, node)| match node {
-        Node::Client(client) => Some((id, client)),
-        _ => None,
-    })
-}
-
-/// Returns the three accounts.
-pub fn accounts(world: &Cluster<Fencing>) -> Option<&PerAccount<Account>> {
-    world.states().find_map(|node| match node {
-        Node::Accounts(Accounts { all, .. }) => Some(all),
-        _ => None,
-    })
-}
-
-/// Returns the account that validates writes with `policy`.
-pub(super) fn account(world: &Cluster<Fencing>, policy: WritePolicy) -> Option<&Account> {
-    accounts(world)?.iter().find(|account| account.policy == policy)
-}
-
-/// Returns the value of the named metric at the end of the run.
-pub(super) fn metric(history: &History<Cluster<Fencing>>, metric: Metric) -> Option<f64> {
-    let world = history.last();
-    Some(match metric {
-        Metric::Unfenced => account(world, WritePolicy::Unfenced)?.balance as f64,
-        Metric::Fenced => account(world, WritePolicy::Fenced)?.balance as f64,
-        Metric::Versioned => account(world, WritePolicy::Versioned)?.balance as f64,
-        Metric::Lost => {
-            let unfenced = account(world, WritePolicy::Unfenced)?;
-            (unfenced.expected_balance() - unfenced.balance) as f64
-        }
-        Metric::WritesAfterExpiry => writes_after_expiry(history) as f64,
-    })
-}
-
-/// Counts the writes that any account accepted after the writer's lock had expired.
-fn writes_after_expiry(history: &History<Cluster<Fencing>>) -> usize {
-    let locks = lock_intervals(history.entries(), history.end());
-    let is_late = |write: &WriteRecord| {
-        let writer_lock = locks.iter().find(|lock| lock.token == write.token);
-        writer_lock.is_some_and(|lock| lock.to < write.arrived_at)
-    };
-    let is_accepted = |write: &WriteRecord| {
-        write.results.iter().any(|result| matches!(result, Some(WriteResult::Accepted(_))))
-    };
-
-    let writes = write_records(history.entries());
-    writes.iter().filter(|write| is_late(write) && is_accepted(write)).count()
-}
+use super::protocol::{LOCK, Node};
 
 /// Returns the letter that names a Redis instance.
 pub(super) fn instance_name(node: NodeId) -> String {

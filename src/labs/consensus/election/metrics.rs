@@ -1,0 +1,34 @@
+//! The numbers measured from a whole run.
+
+use hb_sim::protocol::{Cluster, Event};
+use hb_sim::{Entry, History, Micros};
+
+use super::cost::count_messages;
+use super::invariants::{active_leaders, self_declared_leaders};
+use super::narration::Note;
+use super::writes::WriteNote;
+use super::{Election, Metric};
+
+/// Returns the value of the named metric at the end of the run.
+pub(super) fn metric(history: &History<Cluster<Election>>, metric: Metric) -> Option<f64> {
+    let world = history.last();
+    let counts = || count_messages(history, Micros::END);
+    Some(match metric {
+        Metric::ActiveLeaders => active_leaders(world).len() as f64,
+        Metric::SelfDeclaredLeaders => self_declared_leaders(world).count() as f64,
+        Metric::MessagesToDecide => f64::from(counts().election),
+        Metric::Messages => f64::from(counts().total()),
+        Metric::AcknowledgedWrites => history.entries().iter().filter(is_write_ack).count() as f64,
+        Metric::Leader => match &active_leaders(world)[..] {
+            [leader] => f64::from(*leader),
+            // The metric is defined as 0, which is no node's ID, unless exactly one is active.
+            _ => 0.0,
+        },
+    })
+}
+
+/// Returns whether the entry is a leader acknowledging a write.
+fn is_write_ack(entry: &&Entry<Event<Election>>) -> bool {
+    let note = entry.event.note;
+    matches!(note, Some(Note::Write(WriteNote::Committed(..) | WriteNote::AckedLocally(_))))
+}

@@ -1,0 +1,52 @@
+//! The numbers measured from a whole run.
+
+use hb_sim::protocol::Cluster;
+use hb_sim::{History, choices};
+
+use super::ballots::ballot_summaries;
+use super::queries::{chosen_values, decided_slots, decision_time, informed_count};
+use super::{FIRST_SLOT, Metric, Paxos};
+
+choices! {
+    /// What was chosen in the first slot. Metrics report it as the variant's position.
+    pub enum Chosen {
+        /// No proposer's value.
+        Nothing = ("nothing", "nothing"),
+        /// Proposer 1's value.
+        Gold = ("gold", "gold"),
+        /// Proposer 2's value.
+        Blue = ("blue", "blue"),
+        /// Proposer 3's value.
+        Purple = ("purple", "purple"),
+        /// More than one value, which violates agreement.
+        Several = ("several", "several values"),
+    }
+}
+
+fn chosen(world: &Cluster<Paxos>) -> Chosen {
+    let values = chosen_values(world, FIRST_SLOT);
+    if values.len() > 1 {
+        return Chosen::Several;
+    }
+
+    match values.first().and_then(|value| value.proposer()) {
+        None => Chosen::Nothing,
+        Some(1) => Chosen::Gold,
+        Some(2) => Chosen::Blue,
+        Some(_) => Chosen::Purple,
+    }
+}
+
+/// Returns the value of the named metric at the end of a run.
+pub(super) fn metric(history: &History<Cluster<Paxos>>, metric: Metric) -> Option<f64> {
+    let world = history.last();
+    let params = world.protocol().params();
+    Some(match metric {
+        Metric::Chosen => f64::from(chosen(world) as u8),
+        Metric::DecisionTime => (decision_time(params, history.entries())?.0 / 1_000) as f64,
+        Metric::Ballots => ballot_summaries(params, history.entries()).len() as f64,
+        Metric::DecidedSlots => decided_slots(world) as f64,
+        Metric::Informed => informed_count(world) as f64,
+        Metric::Messages => world.messages_sent().into(),
+    })
+}
