@@ -1,8 +1,8 @@
 //! How many messages an election takes, in a run and in theory.
 
-use super::narration::pluralize;
 use super::params::{Algorithm, Election};
 use super::traffic::{self, MessageKind};
+use hb_sim::prose::count_of;
 use hb_sim::protocol::Cluster;
 use hb_sim::{History, Micros};
 
@@ -88,7 +88,7 @@ pub fn describe_message_counts(protocol: &Election, counts: MessageCounts) -> St
             "{} so far: {} to find live nodes and {} to announce the winner. With {n} nodes, \
              replacing a crashed leader takes {} if the second-highest node detects the crash, or \
              {} if the lowest does.",
-            pluralize(counts.total(), "message"),
+            count_of(counts.total().into(), "message"),
             counts.election,
             counts.announcement,
             bully_messages(n, 1),
@@ -100,14 +100,14 @@ pub fn describe_message_counts(protocol: &Election, counts: MessageCounts) -> St
                 "{} carrying IDs so far, plus {} to announce the winner. When all {n} nodes start, \
                  circulating the IDs takes {best} at best, {average:.1} on average, and {worst} at \
                  worst.",
-                pluralize(counts.election, "message"),
+                count_of(counts.election.into(), "message"),
                 counts.announcement,
             )
         }
         Algorithm::Majority => format!(
             "{} so far: {} for voting and {} to announce the winner. With {n} nodes, winning on \
              the first attempt takes {}.",
-            pluralize(counts.total(), "message"),
+            count_of(counts.total().into(), "message"),
             counts.election,
             counts.announcement,
             majority_messages(n),

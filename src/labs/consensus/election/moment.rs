@@ -31,7 +31,6 @@ pub(super) struct Moment {
 
 impl Moment {
     pub fn read(history: &History<Cluster<Election>>, at: Micros) -> Self {
-        let at = at.min(history.end());
         let world = history.world_at(at);
         let past = history.entries_until(at);
         let mut changes = history

@@ -180,14 +180,6 @@ pub(super) fn format_duration(duration: Micros) -> String {
     span(duration.signed())
 }
 
-/// Formats a count with its noun, such as `1 message` or `5 messages`.
-pub(super) fn pluralize(number: u32, noun: &str) -> String {
-    match number {
-        1 => format!("1 {noun}"),
-        _ => format!("{number} {noun}s"),
-    }
-}
-
 /// Returns a short description of a node's state.
 pub(super) fn state(protocol: &Election, node: &Node) -> String {
     let epoch =

@@ -86,19 +86,13 @@ fn next_value(world: &Cluster<Election>) -> i64 {
 #[cfg(test)]
 mod tests {
     use hb_diagram::scene::Canvas;
-    use hb_sim::DynHistory as _;
     use hb_sim::offer::Effect;
+    use hb_test_support::{accept, offers_at};
 
     use super::*;
     use crate::election::scene;
 
     hb_test_support::lab_helpers!(Cluster<Election>);
-
-    fn find(link: &str, selection: ActionTarget, label: &str) -> Offer {
-        let run = parse_run(link);
-        let offers = simulate(link).offers(&run, run.cursor, selection);
-        offers.into_iter().find(|offer| offer.label == label).unwrap()
-    }
 
     #[test]
     fn nodes_links_and_messages_have_offers() {
@@ -110,34 +104,42 @@ mod tests {
 
         assert!(subjects().any(|subject| matches!(subject, ActionTarget::Link(..))));
         assert!(subjects().any(|subject| matches!(subject, ActionTarget::Message(_))));
-        assert!(subjects().all(|subject| !history.offers(&run, run.cursor, subject).is_empty()));
+        assert!(subjects().all(|subject| !offers_at(&run, subject).is_empty()));
     }
 
     #[test]
     fn only_a_leader_takes_a_write() {
-        let write = |node| find("scenario=partition", ActionTarget::Node(node), "Write x = 30");
+        let run = parse_run("scenario=partition");
+        let write = |node| {
+            let offers = offers_at(&run, ActionTarget::Node(node));
+            offers.into_iter().find(|offer| offer.label == "Write x = 30").unwrap()
+        };
         assert_eq!(write(5).effect, Effect::Act { on: ActionTarget::Node(5), amount: 30 });
         assert!(matches!(write(4).effect, Effect::Refuse(_)));
     }
 
     #[test]
     fn the_next_steps_work_at_the_end_of_a_run() {
+        let run = parse_run("scenario=bully;at=end");
         for label in ["Crash the leader", CAMPAIGN_LABEL, "Write to the leader"] {
-            let offer = find("scenario=bully;at=end", ActionTarget::World, label);
-            assert!(matches!(offer.effect, Effect::Act { .. }), "{offer:?}");
+            assert_eq!(
+                accept(&run, ActionTarget::World, label).actions.len(),
+                run.actions.len() + 1
+            );
         }
     }
 
     #[test]
     fn a_lease_refuses_an_election_with_its_reason() {
-        let offer = find("scenario=slow-clock;at=1s", ActionTarget::Node(3), CAMPAIGN_LABEL);
+        let offers = offers_at(&parse_run("scenario=slow-clock;at=1s"), ActionTarget::Node(3));
+        let offer = offers.iter().find(|offer| offer.label == CAMPAIGN_LABEL).unwrap();
         assert!(matches!(offer.effect, Effect::Refuse(reason) if reason.contains("lease")));
     }
 
     #[test]
     fn another_node_can_detect_the_crash() {
-        let offer =
-            find("scenario=bully;at=end", ActionTarget::Node(1), "Replay with it detecting first");
-        assert!(matches!(offer.effect, Effect::Rerun(run) if run.config.get(FIRST_DETECTOR) == 1));
+        let run = parse_run("scenario=bully;at=end");
+        let replay = accept(&run, ActionTarget::Node(1), "Replay with it detecting first");
+        assert_eq!(replay.config.get(FIRST_DETECTOR), 1);
     }
 }

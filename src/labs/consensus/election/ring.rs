@@ -10,9 +10,10 @@ use std::fmt;
 
 use serde::Serialize;
 
-use super::narration::{ElectionReason, Note, format_duration, pluralize};
+use super::narration::{ElectionReason, Note, format_duration};
 use super::params::Election;
 use super::protocol::{Message, Node, Role, Timer};
+use hb_sim::prose::count_of;
 use hb_sim::protocol::{Context, NodeId, Protocol as _};
 
 /// The number of laps after which an ID is dropped. An ID whose owner has crashed would otherwise
@@ -251,13 +252,13 @@ impl Election {
             RingNote::Elected(hops) => format!(
                 "its own ID is back after {}, so it is the highest; it becomes leader and notifies \
                  the ring",
-                pluralize(hops.into(), "message")
+                count_of(hops.into(), "message")
             ),
             RingNote::OrphanDropped(id, hops) => format!(
                 "only {} can remove its ID, and the ring skips that node; the lab stops it after \
                  {}, or it would circulate forever",
                 self.name(id),
-                pluralize(hops.into(), "message")
+                count_of(hops.into(), "message")
             ),
             RingNote::Outdated(old, new) => {
                 format!("drops it: it is from election {old}, and the current election is {new}")

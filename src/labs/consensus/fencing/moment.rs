@@ -180,7 +180,6 @@ pub struct Moment {
 impl Moment {
     /// Reads the run up to `at`.
     pub fn new(history: &History<Cluster<Fencing>>, at: Micros) -> Self {
-        let at = at.min(history.end());
         let mut moment = Self {
             at,
             world: history.world_at(at),

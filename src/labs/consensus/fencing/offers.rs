@@ -52,19 +52,12 @@ fn other_accounts(run: &Run) -> impl Iterator<Item = Offer> {
 #[cfg(test)]
 mod tests {
     use hb_diagram::scene::Canvas;
-    use hb_sim::DynHistory as _;
-    use hb_sim::offer::Effect;
+    use hb_test_support::{accept, offers_at};
 
     use super::*;
     use crate::fencing::scene;
 
     hb_test_support::lab_helpers!(Cluster<Fencing>);
-
-    fn find(link: &str, selection: ActionTarget, label: &str) -> Offer {
-        let run = parse_run(link);
-        let offers = simulate(link).offers(&run, run.cursor, selection);
-        offers.into_iter().find(|offer| offer.label == label).unwrap()
-    }
 
     #[test]
     fn nodes_links_and_messages_have_offers() {
@@ -76,7 +69,7 @@ mod tests {
 
         assert!(subjects().any(|subject| matches!(subject, ActionTarget::Link(..))));
         assert!(subjects().any(|subject| matches!(subject, ActionTarget::Message(_))));
-        assert!(subjects().all(|subject| !history.offers(&run, run.cursor, subject).is_empty()));
+        assert!(subjects().all(|subject| !offers_at(&run, subject).is_empty()));
     }
 
     #[test]
@@ -85,7 +78,9 @@ mod tests {
             ("scenario=delayed-write;at=5s", ActionTarget::Message(5), "Delay by 10 s"),
             ("scenario=redlock-clock;at=1s", ActionTarget::Node(6), "Jump its clock 10 s ahead"),
         ] {
-            assert_eq!(find(link, on, label).effect, Effect::Act { on, amount: 10_000_000 });
+            let run = accept(&parse_run(link), on, label);
+            assert!(run.actions.iter().any(|action| action.at == parse_run(link).cursor.next()
+                && (action.on, action.amount) == (on, 10_000_000)));
         }
     }
 
@@ -96,8 +91,8 @@ mod tests {
             (ActionTarget::Node(C1), "Replay without her 14 s pause", "pause=0ms"),
         ] {
             let expected = parse_run(&format!("scenario=paused-holder;{setting}")).config;
-            let offer = find("scenario=paused-holder;at=end", on, label);
-            assert!(matches!(offer.effect, Effect::Rerun(run) if run.config == expected));
+            let run = accept(&parse_run("scenario=paused-holder;at=end"), on, label);
+            assert_eq!(run.config, expected);
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use hb_sim::protocol::{Cluster, Envelope, Event, EventKind, NodeId};
+use hb_sim::protocol::{Cluster, Envelope, Event, EventKind, NodeId, Transit};
 use hb_sim::{Entry, Micros};
 
 use super::protocol::Message;
@@ -48,15 +48,6 @@ pub(super) struct Exchange {
     pub id: u32,
     pub message: Message,
     pub transit: Transit,
-}
-
-/// Where a message is.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum Transit {
-    /// It has covered this share of the way.
-    InFlight(f64),
-    Arrived,
-    Lost,
 }
 
 /// How far a ballot has come.

@@ -66,7 +66,7 @@ impl Downtime {
         };
         Self {
             ends_soon: campaign_starts_soon(history, at),
-            ..Self::between(since, first_election, at.min(history.end()), had_leader)
+            ..Self::between(since, first_election, at, had_leader)
         }
     }
 

@@ -152,7 +152,7 @@ mod tests {
     use hb_diagram::scene::Canvas;
     use hb_sim::offer::Effect;
     use hb_sim::{DynHistory, History};
-    use hb_test_support::assert_scene_fits_at_samples;
+    use hb_test_support::{accept, assert_scene_fits_at_samples, offers_at};
 
     use super::*;
     use crate::raft::overwrite::overwrites;
@@ -174,10 +174,10 @@ mod tests {
         let is_drawn = scene.targets().iter().any(|target| target.subject == selection);
         assert!(is_drawn || selection == ActionTarget::World);
 
-        let offers = history.offers(run, at, selection);
+        run.cursor = at;
+        let offers = offers_at(run, selection);
         let offer = offers.iter().find(|offer| offer.id == id).unwrap();
-        run.cursor = at.next();
-        assert!(run.add_action(offer.action(run.cursor).unwrap()));
+        *run = Run { cursor: at.next(), ..accept(run, selection, &offer.label) };
     }
 
     fn callout(run: &Run, at: Micros) -> String {

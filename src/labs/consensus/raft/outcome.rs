@@ -316,16 +316,22 @@ fn progress(moment: &Moment<'_>, leader: &Replica<'_>) -> Progress {
     let is_held_back = spread.entry.term < leader.server.current_term
         && moment.world.protocol().params().rules.commit_current_term_only;
 
-    match members.is_quorum(spread.holders) {
-        _ if spread.is_committed => Progress::Committed(command),
-        false if members.is_joint() => Progress::NeedsBothMajorities,
-        false => Progress::NeedsCopies {
+    if spread.is_committed {
+        Progress::Committed(command)
+    } else if members.is_quorum(spread.holders) {
+        if is_held_back {
+            Progress::FromEarlierTerm(command)
+        } else {
+            Progress::AwaitsAcks(command)
+        }
+    } else if members.is_joint() {
+        Progress::NeedsBothMajorities
+    } else {
+        Progress::NeedsCopies {
             command,
             copies: spread.holders.count(),
             needed: members.new.majority(),
-        },
-        true if is_held_back => Progress::FromEarlierTerm(command),
-        true => Progress::AwaitsAcks(command),
+        }
     }
 }
 

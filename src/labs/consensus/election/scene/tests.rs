@@ -8,7 +8,8 @@ use crate::election::LAB;
 hb_test_support::lab_helpers!(Cluster<Election>);
 
 fn text(link: &str, key: &str) -> Option<String> {
-    draw(&simulate(link), parse_run(link).cursor, Canvas::Narrow).text_of(key)
+    let history = simulate(link);
+    draw(&history, parse_run(link).cursor.min(history.end()), Canvas::Narrow).text_of(key)
 }
 
 #[test]

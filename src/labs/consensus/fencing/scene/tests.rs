@@ -9,7 +9,8 @@ hb_test_support::lab_helpers!(Cluster<Fencing>);
 
 /// Returns the text of a part at the link's cursor, on a phone.
 fn text(link: &str, key: &str) -> Option<String> {
-    draw(&simulate(link), parse_run(link).cursor, Canvas::Narrow).text_of(key)
+    let history = simulate(link);
+    draw(&history, parse_run(link).cursor.min(history.end()), Canvas::Narrow).text_of(key)
 }
 
 #[test]
@@ -90,7 +91,8 @@ fn a_lock_does_not_expire_while_its_service_is_down() {
 fn the_readers_pause_does_not_replace_the_configured_one() {
     for actions in ["2s:pause:n1,3s:resume:n1", "14250ms:pause:n1,15s:resume:n1"] {
         let link = format!("scenario=paused-holder;do={actions};at=end");
-        let steps = Moment::new(&simulate(&link), Micros::END).steps;
+        let history = simulate(&link);
+        let steps = Moment::new(&history, history.end()).steps;
         assert!(steps.iter().any(|step| step.activity == Activity::Pause(Micros::from_secs(14))));
         assert_scene_fits_at_samples(&parse_run(&link), draw);
     }

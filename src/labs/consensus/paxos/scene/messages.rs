@@ -2,12 +2,12 @@
 
 use hb_diagram::scene::{Label, Link, Pill, Rect, Route, Target, Tone};
 use hb_sim::ActionTarget;
-use hb_sim::protocol::NodeId;
+use hb_sim::protocol::{NodeId, Transit};
 
 use super::layout::extending;
 use super::{Painter, value_tone, wording};
 use crate::paxos::Ballot;
-use crate::paxos::moment::{Exchange, Standing, Transit};
+use crate::paxos::moment::{Exchange, Standing};
 use crate::paxos::names::node_name;
 use crate::paxos::protocol::Message;
 

@@ -26,7 +26,6 @@ use super::{NO_BALLOT, Paxos, Value};
 
 /// Draws the proposers, the acceptors, and what is chosen as of `at`.
 pub fn draw(history: &History<Cluster<Paxos>>, at: Micros, canvas: Canvas) -> Scene {
-    let at = at.min(history.end());
     let world = history.world_at(at);
     let past = history.entries().get(..history.count_until(at)).unwrap_or_default();
     let moment = Moment::read(&world, past, at);

@@ -8,7 +8,8 @@ use crate::paxos::{LAB, Note};
 hb_test_support::lab_helpers!(Cluster<Paxos>);
 
 fn text(link: &str, key: &str) -> Option<String> {
-    draw(&simulate(link), parse_run(link).cursor, Canvas::Wide).text_of(key)
+    let history = simulate(link);
+    draw(&history, parse_run(link).cursor.min(history.end()), Canvas::Wide).text_of(key)
 }
 
 #[test]

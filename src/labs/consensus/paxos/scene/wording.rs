@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use hb_diagram::scene::Tone;
-use hb_sim::protocol::{Cluster, NodeId, Status};
+use hb_sim::protocol::{Cluster, NodeId, Status, Transit};
 
 use super::{proposer_tone, value_tone};
 use crate::paxos::acceptor::Acceptor;
-use crate::paxos::moment::{Attempt, Exchange, Moment, Transit};
+use crate::paxos::moment::{Attempt, Exchange, Moment};
 use crate::paxos::names::{node_name, role_and_tag};
 use crate::paxos::proposer::{Phase, Proposer};
 use crate::paxos::protocol::{Message, Node};

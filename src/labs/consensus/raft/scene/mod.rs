@@ -34,7 +34,6 @@ const CANDIDATE: Tone = Tone::Purple;
 
 /// Draws the cluster as of `at`.
 pub fn draw(history: &History<Cluster<Raft>>, at: Micros, canvas: Canvas) -> Scene {
-    let at = at.min(history.end());
     let world = history.world_at(at);
     let moment = Moment::new(history, &world, at);
     let contents = moment.contents;

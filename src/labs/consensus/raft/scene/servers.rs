@@ -2,6 +2,7 @@
 
 use hb_diagram::scene::{Actor, Cell, Icon, Label, Rect, Scene, Sign, Symbol, Target, Timer, Tone};
 use hb_sim::Micros;
+use hb_sim::prose::count_of;
 
 use super::layout::Layout;
 use super::{CANDIDATE, FOLLOWER, LEADER, wording};
@@ -80,7 +81,7 @@ fn standing(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>, replica: &R
         let count = votes.yes.count();
         ballots(scene, replica, place, count, CANDIDATE);
         let tone = if moment.is_split_vote() { Tone::Red } else { CANDIDATE };
-        ([format!("{},", wording::votes(count)), format!("needs {needed}")], tone)
+        ([format!("{},", count_of(count.into(), "vote")), format!("needs {needed}")], tone)
     } else if replica.is_leader() {
         ballots(scene, replica, place, needed, Tone::Green);
         (["won a", "majority"].map(str::to_owned), Tone::Green)

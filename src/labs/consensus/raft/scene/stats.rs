@@ -13,7 +13,6 @@ use crate::raft::{Raft, queries};
 
 /// Returns who leads and how many writes are saved or, without clients, the term and the outage.
 pub fn stats(history: &History<Cluster<Raft>>, at: Micros) -> Vec<Stat> {
-    let at = at.min(history.end());
     let world = history.world_at(at);
     if Contents::of(history.last()).has_clients {
         return vec![leaders(&world), saved_writes(&world)];

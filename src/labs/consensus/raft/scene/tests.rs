@@ -9,8 +9,8 @@ hb_test_support::lab_helpers!(Cluster<Raft>);
 
 /// Returns the text of a part at the link's cursor.
 fn text(link: &str, key: &str) -> Option<String> {
-    let run = parse_run(link);
-    draw(&History::simulate(&run), run.cursor, Canvas::Wide).text_of(key)
+    let history = simulate(link);
+    draw(&history, parse_run(link).cursor.min(history.end()), Canvas::Wide).text_of(key)
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The scene's labels and its text equivalent.
 
 use hb_diagram::scene::Tone;
+use hb_sim::prose::count_of;
 
 use crate::raft::Role;
 use crate::raft::inspector::{effective_members, membership_label};
@@ -10,11 +11,6 @@ use crate::raft::moment::{Moment, Replica, Request};
 use crate::raft::roster::{
     describe_command, format_key_value, key_name, node_name, server_numbers,
 };
-
-/// Formats a number of votes.
-pub fn votes(count: u32) -> String {
-    if count == 1 { "1 vote".to_owned() } else { format!("{count} votes") }
-}
 
 /// Says what a server is doing.
 pub fn role(moment: &Moment<'_>, replica: &Replica<'_>) -> String {
@@ -117,7 +113,9 @@ fn describe_server(moment: &Moment<'_>, replica: &Replica<'_>) -> String {
     let role = match replica.votes() {
         _ if !replica.is_up() => "has crashed".to_owned(),
         _ if replica.is_leader() => format!("leads term {term}"),
-        Some(responses) => format!("is a candidate with {}", votes(responses.yes.count())),
+        Some(responses) => {
+            format!("is a candidate with {}", count_of(responses.yes.count().into(), "vote"))
+        }
         None => format!("is a follower in term {term}"),
     };
     let log = moment.newest_command(replica).map(|spread| {
