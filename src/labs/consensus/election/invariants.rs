@@ -20,7 +20,7 @@ pub(super) const ALL: &[Property<Cluster<Election>>] = &[
         .tested_when(has_had_election, "No election has started."),
     Property::new("one-believes", "At most one self-declared leader")
         .description(
-            "No two live nodes think they are leader at the same time, with or without enough \
+            "No two running nodes think they are leader at the same time, with or without enough \
              followers.",
         )
         .check(single_self_declared_leader)

@@ -1,7 +1,7 @@
 //! The numbers under the scene.
 
 use hb_diagram::scene::{Stat, Tone};
-use hb_sim::protocol::Cluster;
+use hb_sim::protocol::{Cluster, Status};
 use hb_sim::{History, Micros};
 
 use crate::election::Election;
@@ -13,7 +13,20 @@ pub fn stats(history: &History<Cluster<Election>>, at: Micros) -> Vec<Stat> {
     let tone = if moment.active.len() == 1 { Tone::Ink } else { Tone::Red };
 
     vec![
-        Stat::new("Nodes claiming to lead", moment.leaders.len().to_string(), Tone::Ink),
+        Stat::new("Nodes claiming to lead", claimants(&moment), Tone::Ink),
         Stat::new("Leaders able to save", moment.active.len().to_string(), tone),
     ]
+}
+
+/// Counts the nodes that think they lead. A paused one still does.
+fn claimants(moment: &Moment) -> String {
+    let running = moment.leaders.len();
+    let paused = moment.members().filter(|(node, member)| {
+        member.status == Status::Paused && moment.holds_office(*node, member)
+    });
+
+    match paused.count() {
+        0 => running.to_string(),
+        paused => format!("{} ({paused} paused)", running + paused),
+    }
 }

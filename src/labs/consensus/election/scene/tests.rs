@@ -85,3 +85,10 @@ fn the_callout_allows_for_a_paused_rival() {
     assert!(text(link, "Node 3/crown").is_some());
     assert_eq!(text(link, "callout").unwrap(), "Node 5 is the only running leader.");
 }
+
+#[test]
+fn a_paused_leader_still_claims_to_lead() {
+    let history = simulate("scenario=partition;do=0ms:partition:n4.n5,6s:pause:n3,10s:heal");
+    let values = Vec::from_iter(stats(&history, history.end()).into_iter().map(|stat| stat.value));
+    assert_eq!(values, ["2 (1 paused)", "1"]);
+}
