@@ -22,6 +22,8 @@ pub(super) struct Downtime {
     pub election_duration: Micros,
     /// Whether there was a leader before this period.
     pub had_leader: bool,
+    /// Whether it ended because a paused leader resumed, and not with an election.
+    pub ended_by_resuming: bool,
     /// Whether a server is about to start an election, triggered by its timer or a scripted action.
     pub ends_soon: bool,
 }
@@ -31,6 +33,7 @@ impl Downtime {
     /// succeeded another.
     pub fn latest(history: &History<Cluster<Raft>>, at: Micros) -> Self {
         let mut leaders = BTreeSet::new();
+        let mut paused_leaders = BTreeSet::new();
         let mut leaderless_since = Some(Micros::ZERO);
         let mut first_election = None;
         let mut last_finished = Self::default();
@@ -42,8 +45,15 @@ impl Downtime {
                 |predicate: fn(&Note) -> bool| event.note.as_ref().is_some_and(predicate);
 
             let has_crashed = matches!(event.kind, EventKind::Crashed { .. });
-            if has_crashed || note_matches(Note::stepped_down) {
+            let has_paused = matches!(event.kind, EventKind::Paused);
+            if has_crashed {
+                paused_leaders.remove(&event.node);
+            }
+            if has_crashed || has_paused || note_matches(Note::stepped_down) {
                 let was_leader = leaders.remove(&event.node);
+                if was_leader && has_paused {
+                    paused_leaders.insert(event.node);
+                }
                 if was_leader && leaders.is_empty() {
                     leaderless_since = Some(entry.at);
                 }
@@ -51,6 +61,14 @@ impl Downtime {
 
             if note_matches(|note| matches!(note.decision, Decision::BecameCandidate(..))) {
                 first_election = first_election.or(Some(entry.at));
+            }
+
+            if matches!(event.kind, EventKind::Resumed(_)) && paused_leaders.remove(&event.node) {
+                leaders.insert(event.node);
+                if let Some(since) = leaderless_since.take() {
+                    let pause = Self::between(since, None, entry.at, had_leader);
+                    last_finished = Self { ended_by_resuming: true, ..pause };
+                }
             }
 
             if note_matches(Note::became_leader) {
@@ -83,6 +101,7 @@ impl Downtime {
             duration: now.minus(since),
             election_duration: now.minus(campaign_start.unwrap_or(now).max(since)),
             had_leader,
+            ended_by_resuming: false,
             ends_soon: false,
         }
     }
@@ -99,7 +118,9 @@ impl Downtime {
         // Compare the rounded values, so that the sentence never gives the same number twice.
         let duration = format_rounded(self.duration);
         let election = format_rounded(self.election_duration);
-        if election == duration {
+        if self.ended_by_resuming {
+            format!(" No leader was running for {duration}.")
+        } else if election == duration {
             format!(" There was no leader for {duration}.")
         } else {
             format!(" There was no leader for {duration}; the election took {election}.")
@@ -137,7 +158,11 @@ mod tests {
 
     #[test]
     fn downtime_matches_replayed_state() {
-        let extra = ["check-quorum=on;loss=10%;length=3s", "timeout-jitter=20ms;length=3s;seed=4"];
+        let extra = [
+            "check-quorum=on;loss=10%;length=3s",
+            "timeout-jitter=20ms;length=3s;seed=4",
+            "do=10ms:timeout:n3,100ms:pause:n3,150ms:resume:n3,200ms:pause:n3,250ms:crash:n3",
+        ];
         let scenarios = LAB.scenarios.iter();
         let scenarios = scenarios.map(|scenario| format!("scenario={}", scenario.id));
 
@@ -146,7 +171,7 @@ mod tests {
             let mut since = Some(Micros::ZERO);
 
             history.replay(|at, world| {
-                let has_leader = queries::leader(world).is_some();
+                let has_leader = queries::has_running_leader(world);
                 since = if has_leader { None } else { since.or(Some(at)) };
                 if let Some(since) = since {
                     let actual = Downtime::latest(&history, at).duration;

@@ -16,7 +16,8 @@ pub(super) fn describe_in_flight_write(
     world: &Cluster<Raft>,
     downtime: &Downtime,
 ) -> Option<String> {
-    let is_failover = downtime.had_leader && downtime.duration > Micros::ZERO;
+    let is_failover =
+        downtime.had_leader && !downtime.ended_by_resuming && downtime.duration > Micros::ZERO;
     let (client, write) = in_flight_write(world, downtime.start).filter(|_| is_failover)?;
     let (_, leader) = leader(world)?;
     let ClientOp::Write(key, value) = write.op else {

@@ -46,9 +46,14 @@ pub fn leader(world: &Cluster<Raft>) -> Option<(NodeId, &Server)> {
     leaders(world).max_by_key(|(_, server)| server.current_term)
 }
 
-/// Iterates over the running servers that believe they are leader.
+/// Iterates over the servers that believe they are leader, including paused ones.
 pub(super) fn leaders(world: &Cluster<Raft>) -> impl Iterator<Item = (NodeId, &Server)> {
     servers(world).filter(|(node, server)| server.is_leader() && is_up(world, *node))
+}
+
+/// Returns whether there is a leader that isn't paused.
+pub(super) fn has_running_leader(world: &Cluster<Raft>) -> bool {
+    leaders(world).any(|(node, _)| world.status(node) == Status::Up)
 }
 
 /// Returns `true` if the node has not crashed.

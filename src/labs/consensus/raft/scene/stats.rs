@@ -47,6 +47,8 @@ fn outage(world: &Cluster<Raft>, downtime: Downtime) -> Stat {
     let duration = format_rounded(downtime.duration);
     if queries::leader(world).is_none() {
         Stat::new("No leader for", duration, Tone::Red)
+    } else if !queries::has_running_leader(world) {
+        Stat::new("No running leader for", duration, Tone::Red)
     } else if downtime.had_leader {
         Stat::new("Last outage", duration, Tone::Ink)
     } else {

@@ -152,3 +152,19 @@ fn the_headline_does_not_commit_an_entry_before_the_picture_does() {
     assert_eq!(text(link, "S1/log/2").unwrap(), "x = 1");
     assert!(explanation_of(link).headline.contains("entry 2 is on a majority"));
 }
+
+#[test]
+fn a_paused_leader_is_an_outage() {
+    let outage = |actions, millis| {
+        let history =
+            simulate(&format!("scenario=election;jitter=0%;do=10ms:timeout:n3,{actions}"));
+        let stat = stats(&history, Micros::from_millis(millis)).pop().unwrap();
+        format!("{} {}", stat.label, stat.value)
+    };
+
+    assert_eq!(outage("100ms:pause:n3", 140), "No running leader for 40 ms");
+    assert_eq!(outage("100ms:pause:n3,150ms:resume:n3", 900), "Last outage 50 ms");
+
+    let replaced = "100ms:pause:n3,150ms:timeout:n4,500ms:resume:n3";
+    assert_eq!(outage(replaced, 900), "Last outage 70 ms");
+}
