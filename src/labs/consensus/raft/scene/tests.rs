@@ -168,3 +168,11 @@ fn a_paused_leader_is_an_outage() {
     let replaced = "100ms:pause:n3,150ms:timeout:n4,500ms:resume:n3";
     assert_eq!(outage(replaced, 900), "Last outage 70 ms");
 }
+
+#[test]
+fn a_phone_says_that_the_hidden_entries_are_no_ops() {
+    let history =
+        simulate("scenario=isolate;servers=5;do=10ms:timeout:n3,60ms:write:n1,200ms:timeout:n4");
+    let scene = draw(&history, history.end(), Canvas::Narrow);
+    assert_eq!(scene.text_of("S2/log/title").unwrap(), "2 no-ops");
+}
