@@ -41,13 +41,9 @@ fn isolated_leader_loses_a_write_in_10_actions() {
         session.wait_for_text("#lab-raft", "overwrote x\u{a0}=\u{a0}101 on S1").await;
 
         lab::select_visualization(&session, "raft", "logs").await;
-        session.wait_for_text(".raft-overwritten", "x=101").await;
-        session.wait_for_text(":nth-child(3 of .raft-entry)", "no-op").await;
-
-        session.set_viewport(1440, 800).await;
-        let shows_both = "['.raft-logs', '.node-diagram']\
-            .every(view => document.querySelector(view)?.checkVisibility())";
-        session.wait_until("a desktop shows logs and nodes", shows_both).await;
+        for text in ["nextIndex", "no-op", "101"] {
+            scene::wait_for_text(&session, text).await;
+        }
     });
 }
 

@@ -169,7 +169,7 @@ mod tests {
 
         let names = html::attributes(&styles.link, "link", "href");
         let css = fs::read_to_string(dir.join(&names[0])).unwrap();
-        assert!(css.find(".raft-row{").unwrap() < css.find(".book-chapter").unwrap());
+        assert!(css.find(".isolation{").unwrap() < css.find(".book-chapter").unwrap());
         for page in [styles.inject(&shell), styles.inject_static(&shell)] {
             assert_eq!(page.matches("<link ").count(), 1, "{page}");
             assert!(page.contains(&digest::sha256(css.as_bytes())));

@@ -35,7 +35,7 @@ impl MessageCounts {
 pub fn count_messages(history: &History<Cluster<Election>>, until: Micros) -> MessageCounts {
     let mut counts = MessageCounts::default();
     let rows = traffic::rows(history, until);
-    for (_, kind) in rows.iter().flat_map(|row| &row.sent) {
+    for kind in rows.iter().flat_map(|row| &row.sent) {
         counts.add(*kind);
     }
     counts

@@ -6,6 +6,7 @@
 //! quorum and an epoch number that distinguishes elections. Optional leases make leadership expire.
 
 mod bully;
+mod charts;
 pub mod cost;
 mod declaration;
 mod explanation;
@@ -23,6 +24,7 @@ mod protocol;
 mod random_tests;
 mod ring;
 pub mod scene;
+mod tables;
 #[cfg(test)]
 mod tests;
 mod timeline;

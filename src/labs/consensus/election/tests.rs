@@ -3,7 +3,7 @@
 
 use super::cost::{self, MessageCounts};
 use super::protocol::Role;
-use super::timeline::{IntervalKind, LeaderTimeline};
+use super::timeline::{IntervalKind, accepted_writes, intervals};
 use super::{Election, LAB, traffic};
 use hb_sim::model_check::{
     CheckStatus, Counterexample, DynModelChecker as _, Gap, Limits, ModelChecker,
@@ -167,21 +167,19 @@ fn lease_grantor_refuses_to_vote() {
 
 #[test]
 fn timeline_shows_split_brain_and_acked_writes() {
-    let timeline = LeaderTimeline::from_history(&simulate("scenario=partition"));
-    let split_brain = timeline
-        .intervals
-        .iter()
-        .find(|interval| interval.kind == IntervalKind::SplitBrain)
-        .unwrap();
+    let history = simulate("scenario=partition");
+    let all = intervals(&history);
+    let split_brain =
+        all.iter().find(|interval| interval.kind == IntervalKind::SplitBrain).unwrap();
     assert!((3_000..3_500).contains(&(split_brain.from.0 / 1_000)), "{split_brain:?}");
     assert!((10_000..11_100).contains(&(split_brain.to.0 / 1_000)), "{split_brain:?}");
-    assert!(timeline.writes.iter().all(|write| write.is_acked));
-    assert!(timeline.alt_text().contains("Node 5: leader from 0 ms"));
+    assert!(accepted_writes(history.entries()).iter().all(|write| write.is_acked));
 
-    let safe = LeaderTimeline::from_history(&simulate("scenario=partition;algorithm=majority"));
-    assert!(safe.intervals.iter().all(|interval| interval.kind != IntervalKind::SplitBrain));
-    assert!(safe.intervals.iter().any(|interval| interval.kind == IntervalKind::InactiveLeader));
-    let acked: Vec<bool> = safe.writes.iter().map(|write| write.is_acked).collect();
+    let safe = simulate("scenario=partition;algorithm=majority");
+    assert!(intervals(&safe).iter().all(|interval| interval.kind != IntervalKind::SplitBrain));
+    assert!(intervals(&safe).iter().any(|interval| interval.kind == IntervalKind::InactiveLeader));
+    let acked: Vec<bool> =
+        accepted_writes(safe.entries()).iter().map(|write| write.is_acked).collect();
     assert_eq!(acked, [false, true]);
 }
 
@@ -190,10 +188,7 @@ fn descending_ring_message_rows_form_triangle() {
     let history = simulate("scenario=ring;order=descending");
     let rows = traffic::rows(&history, Micros::END);
 
-    let count_requests = |row: &traffic::Row| {
-        let sent = row.sent.iter();
-        sent.filter(|(_, kind)| *kind == traffic::MessageKind::Request).count()
-    };
+    let count_requests = |row: &traffic::Row| row.count(traffic::MessageKind::Request);
     let lengths: Vec<usize> = rows.iter().map(count_requests).collect();
 
     assert_eq!(lengths, [1, 5, 4, 3, 2]);

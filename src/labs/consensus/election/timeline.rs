@@ -2,10 +2,10 @@
 //! acknowledged.
 
 use super::invariants::{active_leaders, self_declared_leaders};
-use super::narration::{Note, format_duration};
+use super::narration::Note;
 use super::params::Election;
 use super::writes::WriteNote;
-use hb_sim::protocol::{Cluster, Event, NodeId, Protocol as _, Status};
+use hb_sim::protocol::{Cluster, Event, NodeId, Status};
 use hb_sim::{Entry, History, Micros};
 
 /// Shorter intervals are dropped, such as that of a leader that crashes at the very start of a run.
@@ -37,7 +37,7 @@ impl IntervalKind {
             Self::Down => "down",
             Self::Paused => "paused",
             Self::Partition => "network partition",
-            Self::SplitBrain => "two leaders",
+            Self::SplitBrain => "split brain",
         }
     }
 }
@@ -70,55 +70,8 @@ pub struct AcceptedWrite {
     pub is_acked: bool,
 }
 
-/// The leadership intervals and writes of a run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LeaderTimeline {
-    /// Node names, in ID order.
-    pub names: Vec<String>,
-    /// Intervals, ordered by end time.
-    pub intervals: Vec<Interval>,
-    /// Writes, in the order they were accepted.
-    pub writes: Vec<AcceptedWrite>,
-}
-
-impl LeaderTimeline {
-    /// Builds the timeline by replaying `history`.
-    pub fn from_history(history: &History<Cluster<Election>>) -> Self {
-        let protocol = history.start().protocol();
-        Self {
-            names: (1..=protocol.node_count()).map(|node| protocol.name(node)).collect(),
-            intervals: intervals(history),
-            writes: accepted_writes(history.entries()),
-        }
-    }
-
-    /// Returns a text alternative for screen readers.
-    pub fn alt_text(&self) -> String {
-        if self.intervals.is_empty() {
-            return "There is no leader at any point.".to_owned();
-        }
-
-        let descriptions: Vec<String> =
-            self.intervals.iter().map(|interval| self.describe(interval)).collect();
-        format!("Leader timeline. {}.", descriptions.join("; "))
-    }
-
-    /// Describes an interval, such as `Node 5: leader from 0 ms to 3 s`.
-    fn describe(&self, interval: &Interval) -> String {
-        let label = interval.kind.label();
-        let from = format_duration(interval.from);
-        let to = format_duration(interval.to);
-
-        let index = interval.node.and_then(|node| usize::from(node).checked_sub(1));
-        match index.and_then(|index| self.names.get(index)) {
-            Some(name) => format!("{name}: {label} from {from} to {to}"),
-            None => format!("{label} from {from} to {to}"),
-        }
-    }
-}
-
 /// Returns the intervals of a run, ordered by end time.
-fn intervals(history: &History<Cluster<Election>>) -> Vec<Interval> {
+pub(super) fn intervals(history: &History<Cluster<Election>>) -> Vec<Interval> {
     let mut open: Vec<Interval> = Vec::new();
     let mut closed: Vec<Interval> = Vec::new();
 

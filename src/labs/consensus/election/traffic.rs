@@ -1,7 +1,4 @@
-//! Election messages grouped into rows, for drawing one square per message.
-//!
-//! On a ring, each ID has a row listing the nodes it reaches. Otherwise, each node has a row
-//! listing the nodes it sends to.
+//! Election messages, grouped by their sender or, on a ring, by the ID that they carry.
 
 use std::collections::BTreeMap;
 
@@ -27,8 +24,15 @@ pub enum MessageKind {
 pub struct Row {
     /// The name of the sender or, on a ring, of the node whose ID is circulating.
     pub name: String,
-    /// The recipient and kind of each message, in send order.
-    pub sent: Vec<(String, MessageKind)>,
+    /// The kind of each message, in send order.
+    pub sent: Vec<MessageKind>,
+}
+
+impl Row {
+    /// Counts its messages of one kind.
+    pub fn count(&self, kind: MessageKind) -> usize {
+        self.sent.iter().filter(|sent| **sent == kind).count()
+    }
 }
 
 /// Returns the election messages sent up to time `until`. Every node gets a row, so that the layout
@@ -36,14 +40,14 @@ pub struct Row {
 pub fn rows(history: &History<Cluster<Election>>, until: Micros) -> Vec<Row> {
     let protocol = history.start().protocol();
 
-    let mut by_row: BTreeMap<NodeId, Vec<(String, MessageKind)>> = BTreeMap::new();
-    for SentMessage { from, to, message } in sent_messages(history, until) {
+    let mut by_row: BTreeMap<NodeId, Vec<MessageKind>> = BTreeMap::new();
+    for SentMessage { from, message } in sent_messages(history, until) {
         let Some(kind) = classify(&message) else { continue };
         let row = match message {
             Message::Ring(token) => token.id,
             _ => from,
         };
-        by_row.entry(row).or_default().push((protocol.name(to), kind));
+        by_row.entry(row).or_default().push(kind);
     }
 
     let mut rows = Vec::new();
@@ -54,10 +58,9 @@ pub fn rows(history: &History<Cluster<Election>>, until: Micros) -> Vec<Row> {
     rows
 }
 
-/// A message with its sender and recipient.
+/// A message with its sender.
 struct SentMessage {
     from: NodeId,
-    to: NodeId,
     message: Message,
 }
 
@@ -70,16 +73,14 @@ fn sent_messages(history: &History<Cluster<Election>>, until: Micros) -> Vec<Sen
             && !arrival.is_duplicate
             && arrival.sent <= until
         {
-            let sent =
-                SentMessage { from: arrival.from, to: entry.event.node, message: arrival.message };
+            let sent = SentMessage { from: arrival.from, message: arrival.message };
             by_id.insert(arrival.id, sent);
         }
     }
 
     for (_, envelope) in history.last().in_flight() {
         if !envelope.is_duplicate && envelope.sent <= until {
-            let sent =
-                SentMessage { from: envelope.from, to: envelope.to, message: envelope.message };
+            let sent = SentMessage { from: envelope.from, message: envelope.message };
             by_id.insert(envelope.id, sent);
         }
     }

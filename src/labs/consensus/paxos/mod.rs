@@ -24,6 +24,7 @@ mod queries;
 #[cfg(test)]
 mod random_tests;
 pub mod scene;
+mod tables;
 #[cfg(test)]
 mod tests;
 mod views;

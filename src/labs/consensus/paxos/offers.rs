@@ -1,7 +1,13 @@
 //! What the reader can do. Paxos has no clients, so the reader plays the network.
 
-use hb_sim::protocol::faults;
-use hb_sim::{ActionTarget, Offer, Run, offer};
+use hb_lab_views::{Frame, Placement};
+use hb_sim::protocol::{Cluster, Protocol as _, faults};
+use hb_sim::{ActionTarget, Micros, Offer, Run, World as _, offer};
+
+use super::{LAB, Paxos};
+
+/// The ID of the scenario that holds every message.
+const MANUAL_DELIVERY: &str = "manual-delivery";
 
 /// Returns the offers for a selection.
 pub fn offers(run: &Run, selection: ActionTarget) -> Vec<Offer> {
@@ -16,14 +22,42 @@ pub fn offers(run: &Run, selection: ActionTarget) -> Vec<Offer> {
     ]
 }
 
+/// Offers to deliver each held message. Messages that aren't held come and go too fast for buttons,
+/// so then it offers a run that holds them.
+pub fn deliveries(frame: &Frame<'_, Cluster<Paxos>>) -> Vec<Offer> {
+    let world = frame.world();
+    let release = Offer::act(&faults::RELEASE, ActionTarget::World).action(frame.at);
+    let is_held = release.is_some_and(|release| world.can_apply(&release));
+    if !is_held {
+        return Vec::from_iter(manual_run().filter(|_| frame.placement == Placement::Workbench));
+    }
+
+    let mut held = Vec::from_iter(world.in_flight().map(|(_, envelope)| envelope));
+    held.sort_by_key(|envelope| envelope.id);
+
+    let protocol = world.protocol();
+    let offers = held.into_iter().map(|envelope| {
+        let [from, to] = [envelope.from, envelope.to].map(|node| protocol.name(node));
+        let label = format!("{from} → {to}: {}", protocol.label(&envelope.message).text);
+        Offer::act(&faults::DELIVER, ActionTarget::Message(envelope.id)).labeled(label)
+    });
+    offers.collect()
+}
+
+fn manual_run() -> Option<Offer> {
+    let run = Run { cursor: Micros::END, ..Run::scenario(&LAB, MANUAL_DELIVERY)? };
+    Some(Offer::show(MANUAL_DELIVERY, "Start a manual run", run))
+}
+
 #[cfg(test)]
 mod tests {
     use hb_diagram::scene::Canvas;
-    use hb_sim::protocol::Cluster;
+    use hb_lab_views::Context;
+    use hb_sim::offer::Effect;
     use hb_test_support::{accept, offers_at};
 
     use super::*;
-    use crate::paxos::{Paxos, scene};
+    use crate::paxos::scene;
 
     hb_test_support::lab_helpers!(Cluster<Paxos>);
 
@@ -45,5 +79,28 @@ mod tests {
         let held = parse_run("scenario=manual-delivery;at=end");
         let released = accept(&held, ActionTarget::World, "Release messages");
         assert_eq!(released.actions.last().unwrap().kind, faults::RELEASE.id);
+    }
+
+    #[test]
+    fn the_buttons_alone_get_a_value_chosen() {
+        let context = Context::simulate(&parse_run("scenario=duel"));
+        let Effect::Show(mut run) = deliveries(&context.frame().unwrap()).remove(0).effect else {
+            panic!("the first button should start a manual run")
+        };
+
+        for label in [
+            "Proposer 1 → Acceptor A: prepare 1",
+            "Proposer 1 → Acceptor B: prepare 1",
+            "Acceptor A → Proposer 1: promise 1",
+            "Acceptor B → Proposer 1: promise 1",
+            "Proposer 1 → Acceptor A: accept 1 gold",
+            "Proposer 1 → Acceptor B: accept 1 gold",
+        ] {
+            let context = Context::simulate(&run);
+            let buttons = deliveries(&context.frame().unwrap());
+            let button = buttons.iter().find(|button| button.label == label).unwrap();
+            assert!(run.add_action(button.action(context.at.next()).unwrap()));
+        }
+        assert_eq!(LAB.engine.metric(&run, "decided-slots"), Some(1));
     }
 }

@@ -21,6 +21,7 @@ mod initial_logs;
 mod inspector;
 mod invariants;
 mod log;
+mod logs;
 mod membership;
 mod message;
 mod metrics;

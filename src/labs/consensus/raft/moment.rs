@@ -274,16 +274,20 @@ impl<'a> Moment<'a> {
         is_compacted && self.first_committed_term(id.index) == Some(id.term)
     }
 
+    /// Returns the servers that have an entry in their logs.
+    pub fn holders(&self, id: EntryId) -> Voters {
+        (self.replicas.iter())
+            .filter(|replica| replica.server.log.term_at(id.index) == Some(id.term))
+            .map(|holder| holder.node)
+            .collect()
+    }
+
     /// Follows the newest entry on a server that isn't a no-op, if there is one.
     pub fn newest_command(&self, replica: &Replica<'_>) -> Option<Spread> {
         let (index, entry) = replica.commands().next()?;
         let id = EntryId { term: entry.term, index };
 
-        let holders: Voters = (self.replicas.iter())
-            .filter(|other| other.server.log.term_at(index) == Some(id.term))
-            .map(|holder| holder.node)
-            .collect();
-        let holders = holders.intersection(replica.server.members.all());
+        let holders = self.holders(id).intersection(replica.server.members.all());
         Some(Spread { entry, holders, is_committed: self.is_committed(id) })
     }
 

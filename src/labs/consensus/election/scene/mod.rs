@@ -57,6 +57,11 @@ pub fn draw(history: &History<Cluster<Election>>, at: Micros, canvas: Canvas) ->
     painter.scene
 }
 
+/// Returns the color of a leader and its followers: blue for the first, and purple after that.
+pub(super) fn leader_tone(protocol: &Election, leader: NodeId) -> Tone {
+    if protocol.initial_leader == Some(leader) { Tone::Blue } else { Tone::Purple }
+}
+
 /// Adds the parts of one moment to a scene.
 struct Painter<'a> {
     scene: Scene,
@@ -65,13 +70,8 @@ struct Painter<'a> {
 }
 
 impl Painter<'_> {
-    /// Returns the color of a leader and its followers: blue for the first, and purple after that.
     fn leader_tone(&self, leader: NodeId) -> Tone {
-        if self.moment.protocol().initial_leader == Some(leader) {
-            Tone::Blue
-        } else {
-            Tone::Purple
-        }
+        leader_tone(self.moment.protocol(), leader)
     }
 
     fn tone(&self, node: NodeId, member: &Member<Election>) -> Tone {

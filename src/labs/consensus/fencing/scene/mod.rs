@@ -18,7 +18,7 @@ use hb_theory::time::span;
 use self::layout::{Layout, MAX_ROWS, outward};
 use self::rows::Placed;
 pub use self::stats::stats;
-use super::account::{OPENING_BALANCE, WritePolicy};
+use super::account::OPENING_BALANCE;
 use super::client::deposit_amount;
 use super::moment::{Activity, Depositor, Fate, LeaseState, Moment, Step};
 use super::outcome::Outcome;

@@ -4,6 +4,7 @@ use hb_test_support::{assert_scene_fits, assert_scene_fits_at_samples};
 
 use super::*;
 use crate::fencing::LAB;
+use crate::fencing::account::WritePolicy;
 
 hb_test_support::lab_helpers!(Cluster<Fencing>);
 

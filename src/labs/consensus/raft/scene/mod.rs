@@ -6,12 +6,12 @@ mod layout;
 mod links;
 mod logs;
 mod notices;
-mod servers;
+pub(super) mod servers;
 mod stats;
 mod takeover;
 #[cfg(test)]
 mod tests;
-mod wording;
+pub(super) mod wording;
 
 use hb_diagram::scene::{Canvas, Scene, Tone};
 use hb_sim::protocol::Cluster;

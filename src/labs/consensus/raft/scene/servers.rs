@@ -26,7 +26,8 @@ pub fn draw(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
     }
 }
 
-fn tone_of(replica: &Replica<'_>) -> Tone {
+/// Returns the color of a server's role.
+pub fn tone_of(replica: &Replica<'_>) -> Tone {
     if replica.is_leader() {
         LEADER
     } else if replica.votes().is_some() {
@@ -44,10 +45,7 @@ fn machine(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>, replica: &Re
     scene.add(&name, actor.fault(moment.world.fault(replica.node)));
 
     if replica.is_leader() {
-        let place = layout.crown(replica.column);
-        let tone = if moment.is_replaced(replica) { Tone::Gray } else { LEADER };
-        let crown = Symbol { sign: Sign::Crown, center: place.center(), size: place.width(), tone };
-        scene.add(format!("{name}/crown"), crown);
+        crown(scene, moment, replica, layout.crown(replica.column));
     }
 
     let bounds = layout.selectable(replica.column);
@@ -126,7 +124,8 @@ fn ballots(scene: &mut Scene, replica: &Replica<'_>, place: Rect, count: u32, to
     }
 }
 
-fn timer(scene: &mut Scene, moment: &Moment<'_>, replica: &Replica<'_>, place: Rect) {
+/// Adds a server's election timer, if it's running.
+pub fn timer(scene: &mut Scene, moment: &Moment<'_>, replica: &Replica<'_>, place: Rect) {
     let Some((deadline, longest)) = election_timer(moment.world, replica.node) else { return };
 
     // Every face has the same scale, so the emptiest one runs out first.
@@ -137,4 +136,11 @@ fn timer(scene: &mut Scene, moment: &Moment<'_>, replica: &Replica<'_>, place: R
         tone: tone_of(replica),
     };
     scene.add_first_that_fits(format!("{}/timer", replica.name()), [timer]);
+}
+
+/// Adds a leader's crown, which is gray once there is a newer leader.
+pub fn crown(scene: &mut Scene, moment: &Moment<'_>, replica: &Replica<'_>, place: Rect) {
+    let tone = if moment.is_replaced(replica) { Tone::Gray } else { LEADER };
+    let crown = Symbol { sign: Sign::Crown, center: place.center(), size: place.width(), tone };
+    scene.add(format!("{}/crown", replica.name()), crown);
 }
