@@ -165,7 +165,7 @@ impl<'a> ContentIndex<'a> {
             ("pages", Some((slug, "md"))) => insert(&mut self.pages, slug, file),
             ("worked-designs", Some((slug, "md"))) => insert(&mut self.worked_designs, slug, file),
             ("worked-design-simulations", Some((slug, "toml"))) => {
-                insert(&mut self.simulations, slug, file)
+                insert(&mut self.simulations, slug, file);
             }
             ("lessons", Some((slug, "toml"))) => insert(&mut self.lessons, slug, file),
             ("tasks", Some((lab, "toml"))) => insert(&mut self.tasks, lab, file),
@@ -176,7 +176,7 @@ impl<'a> ContentIndex<'a> {
             ("figures", Some((_, "svg" | "toml"))) => insert(&mut self.figures, name, file),
             ("listings", Some((_, "py"))) => insert(&mut self.listings, name, file),
             ("design-challenges", Some((id, "toml"))) => {
-                insert(&mut self.design_challenges, id, file)
+                insert(&mut self.design_challenges, id, file);
             }
             ("exercises", _) => {
                 if let Some(id) = name.strip_suffix("/exercise.toml") {
