@@ -220,8 +220,6 @@ impl Recording {
                 report["type"].as_str().unwrap_or_default().to_owned()
             }
             EventKind::GaveUp(_) => "no reply".to_owned(),
-            EventKind::Crashed => "crash".to_owned(),
-            EventKind::CutOff => "cut off".to_owned(),
             EventKind::TimerFired => "timer".to_owned(),
             EventKind::Skipped { .. } => "repeats".to_owned(),
             _ => String::new(),
