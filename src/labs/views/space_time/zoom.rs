@@ -62,8 +62,14 @@ impl Zoom {
         let times = times_of_changes(diagram);
         let last = times.last().map_or(end, |time| time.0);
         let length = match self {
-            Self::Messages => readable_length(diagram, canvas)
-                .map_or(end, |length| length.min(last + last / MARGIN_DIVISOR)),
+            Self::Messages => {
+                // A run that nearly fits on one page is easier to follow whole.
+                let whole = last + last / MARGIN_DIVISOR;
+                let nearly_whole = whole - whole / CONTEXT_DIVISOR;
+                readable_length(diagram, canvas)
+                    .filter(|length| *length < nearly_whole)
+                    .unwrap_or(whole)
+            }
             Self::WholeRun => end,
             Self::Times(factor) => end / factor.max(1),
         };
