@@ -3,7 +3,7 @@
 //! n1 sends a ping at 0 ms, times out after 30 ms, and makes up to four attempts. Messages take 10
 //! ms.
 
-use crate::tutorial::ping::{LAB, Ping};
+use super::ping::{LAB, Ping};
 
 use hb_sim::protocol::network::{self, Network};
 use hb_sim::protocol::sample::Greeting;

@@ -8,3 +8,4 @@ mod job_runner;
 mod link;
 mod link_file;
 mod link_note;
+mod ping;
