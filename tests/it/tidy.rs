@@ -115,7 +115,7 @@ fn no_string_has_a_chapter_number() {
 }
 
 /// The files that every lab has.
-const LAB_FILES: [&str; 9] = ["declaration.rs", "params.rs", "outcome.rs", "explanation.rs", "invariants.rs", "scene/mod.rs", "views.rs", "tests.rs", "random_tests.rs"];
+pub const LAB_FILES: [&str; 9] = ["declaration.rs", "params.rs", "outcome.rs", "explanation.rs", "invariants.rs", "scene/mod.rs", "views.rs", "tests.rs", "random_tests.rs"];
 /// Other names for `moment.rs`, `outcome.rs`, and `metrics.rs`.
 const SYNONYMS: [&str; 5] = ["story.rs", "state.rs", "scene/moment.rs", "report.rs", "summary.rs"];
 

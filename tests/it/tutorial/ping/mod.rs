@@ -1,124 +1,18 @@
-//! A client that pings a server over a lossy network and retries on timeout.
+//! Ana pings Server A over a lossy network, and retries on timeout.
 
-#[cfg(feature = "views")]
-pub mod view;
+mod declaration;
+mod explanation;
+mod invariants;
+mod outcome;
+mod params;
+mod protocol;
+#[cfg(test)]
+mod random_tests;
+mod scene;
+#[cfg(test)]
+mod tests;
+mod views;
 
-use serde::Serialize;
-
-use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol, network};
-use hb_sim::{Config, Lab, Micros, NoMetrics, Parameter, Property, Scenario, parameters, violated};
-
-/// The number of attempts n1 makes before giving up.
-const MAX_ATTEMPTS: u32 = 4;
-
-parameters! {
-    TIMEOUT: Micros = Parameter::time("timeout", "Timeout", (0, 99), 30, 1)
-        .help("How long n1 waits for a response before retrying.");
-    DELAY: Micros = network::DELAY;
-    LOSS: i64 = network::LOSS;
-}
-
-/// The lab's declaration, from which its controls, links, and checks are generated.
-pub static LAB: Lab = Lab {
-    parameters: PARAMETERS,
-    scenarios: &[Scenario::new("impatient", "An impatient client")
-        .run("timeout=15ms;at=16ms")
-        .prompt("n1 times out before the response arrives. Watch how often n2 does the work.")],
-    ..Lab::for_protocol::<Ping>("ping", "Ping", "n1 pings n2, with retries.")
-};
-
-/// The protocol, configured with the client's timeout.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Ping(Micros);
-
-/// A node's state: the number of pings sent or handled, and whether a reply has arrived.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Node(pub u32, pub bool);
-
-/// A message, tagged with its attempt number.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub enum Message {
-    /// The request from n1 to n2.
-    Ping(u32),
-    /// The reply from n2.
-    Pong(u32),
-}
-
-impl Protocol for Ping {
-    type Node = Node;
-    type Message = Message;
-    type Timer = ();
-    type Note = String;
-    type Metric = NoMetrics;
-
-    fn lab() -> &'static Lab {
-        &LAB
-    }
-    fn new(config: &Config) -> Self {
-        Self(config.get(TIMEOUT))
-    }
-    fn nodes(&self) -> Vec<Node> {
-        vec![Node::default(); 2]
-    }
-    fn on_start(&self, node: &mut Node, ctx: &mut Context<'_, Self>) {
-        if ctx.me() == 1 {
-            self.on_timer(node, (), ctx);
-        }
-    }
-    fn on_timer(&self, node: &mut Node, (): (), ctx: &mut Context<'_, Self>) {
-        if node.0 == MAX_ATTEMPTS {
-            return ctx.note(format!("gives up after {MAX_ATTEMPTS} attempts"));
-        }
-        node.0 += 1;
-        ctx.send(2, Message::Ping(node.0));
-        ctx.set_timer((), self.0);
-        ctx.note(format!("sends the ping, attempt {}", node.0));
-    }
-    fn on_message(
-        &self,
-        node: &mut Node,
-        from: NodeId,
-        message: Message,
-        ctx: &mut Context<'_, Self>,
-    ) {
-        match message {
-            Message::Ping(attempt) => {
-                node.0 += 1;
-                ctx.send(from, Message::Pong(attempt));
-                ctx.note(format!("does the work (execution {}) and responds", node.0));
-            }
-            Message::Pong(attempt) => {
-                node.1 = true;
-                ctx.cancel_timer(());
-                ctx.note(format!("has the answer to attempt {attempt}"));
-            }
-        }
-    }
-    fn on_crash(&self, node: &mut Node) {
-        *node = Node::default();
-    }
-    fn label(&self, message: &Message) -> Label {
-        match message {
-            Message::Ping(attempt) => Label::request("ping").attempt(*attempt),
-            Message::Pong(_) => Label::reply("pong"),
-        }
-    }
-    fn describe(&self, note: &String) -> String {
-        note.clone()
-    }
-    fn state_label(&self, node: &Node) -> Option<String> {
-        Some(format!("{} ×{}", node.0, if node.1 { ", answered" } else { "" }))
-    }
-    fn properties() -> &'static [Property<Cluster<Self>>] {
-        INVARIANTS
-    }
-}
-
-/// The lab's invariants. The page reports when and how a run violates them.
-const INVARIANTS: &[Property<Cluster<Ping>>] =
-    &[Property::new("works-once", "No work is repeated")
-        .description("n2 executes the ping at most once.")
-        .check(|world| match world.states().nth(1) {
-            Some(Node(times @ 2.., _)) => violated(format!("n2 executes the ping {times} times")),
-            _ => Ok(()),
-        })];
+pub use declaration::LAB;
+pub use protocol::Ping;
+pub use views::views;
