@@ -1,4 +1,5 @@
 //! UI components for pages and labs. Depends on the traits in `hb_sim`, but not on any lab.
+//! No lab depends on it either: `hb_lab_runtime` connects a lab's views to these components.
 //!
 //! # Code map
 //!
@@ -9,12 +10,13 @@
 //! - `site`: navigation, themes, saved progress, and lab loading.
 //! - `hydrate`: incremental hydration.
 //! - `player`: playback state, the cursor, and undo (`undo.rs`).
-//! - `draw`: SVG shapes, scales, axes, charts, and animation.
+//! - `draw`: SVG shapes, scales, axes, charts, and animation, for editors. A lab's own charts are
+//!   scenes, from `hb_lab_views::chart`.
 //! - `widgets`: tables, the visualization stage, and other small components.
 //! - `controls`: parameter controls, actions, and faults.
 //! - `panels`: the guide (`guide/`), event log, batch runs, sharing, and presenter tools.
 //! - `layout`: the workbench, lesson, inline figure, and print layouts.
-//! - `diagrams`: scenes and SVG figures.
+//! - `diagrams`: `SceneView`, which shows any scene, and `SvgFigure`, for an editor's drawing.
 //!
 //! The workbench (`layout/workbench.rs`), a lesson, and a demo slide share one layout
 //! (`style/layout.css`), in which the scene gets its space first. The lab's declaration and its
