@@ -26,6 +26,15 @@ pub struct ActionKind {
     pub auto_routed: bool,
     /// If set, the amount encodes a set of nodes instead of a quantity.
     pub node_digits: Option<NodeDigits>,
+    /// If set, the target is either the client that sends a request or the server that gets it.
+    pub(crate) recipients: Option<Recipients>,
+}
+
+/// The servers that a request can be sent to. See [`ActionKind::with_recipients`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Recipients {
+    pub preposition: &'static str,
+    pub first: u16,
 }
 
 /// An encoding of a set of nodes as decimal digits.
@@ -78,6 +87,7 @@ impl ActionKind {
             by_client: false,
             auto_routed: false,
             node_digits: None,
+            recipients: None,
         }
     }
 
@@ -103,6 +113,13 @@ impl ActionKind {
     #[must_use]
     pub const fn with_node_digits(self, node_digits: NodeDigits) -> Self {
         Self { node_digits: Some(node_digits), ..self }
+    }
+
+    /// Describes the nodes from `first` on as servers, as in “Write to S5,” and the earlier ones as
+    /// clients, as in “Write by Ana.”
+    #[must_use]
+    pub const fn with_recipients(self, preposition: &'static str, first: u16) -> Self {
+        Self { recipients: Some(Recipients { preposition, first }), ..self }
     }
 
     /// Makes the action take an amount.

@@ -18,6 +18,10 @@ pub fn describe_action(run: &Run, action: &Action) -> String {
     }
 
     let label = kind.map_or(action.kind, |kind| kind.label);
+    if let Some(servers) = kind.and_then(|kind| kind.recipients) {
+        let preposition = if action.on.node() < servers.first { "by" } else { servers.preposition };
+        return format!("{label} {preposition} {}", details.join(", "));
+    }
     if details.is_empty() { label.to_owned() } else { format!("{label}: {}", details.join(", ")) }
 }
 

@@ -380,11 +380,13 @@ pub(super) const WRITE: ActionKind = ActionKind::new(WRITE_ACTION, "Write", Targ
         "A client writes its next value. If you select a server, the client tries that one first.",
     )
     .by_client()
+    .with_recipients("to", S1)
     .auto_routed();
 
 pub(super) const READ: ActionKind = ActionKind::new(READ_ACTION, "Read", TargetKind::Node)
     .help("A client sends a read. If you select a server, the client tries that one first.")
     .by_client()
+    .with_recipients("from", S1)
     .auto_routed();
 
 pub(super) const TIMEOUT: ActionKind =

@@ -150,6 +150,7 @@ fn partition_side(world: &Cluster<Raft>, node: NodeId) -> ActionTarget {
 #[cfg(test)]
 mod tests {
     use hb_diagram::scene::Canvas;
+    use hb_sim::action_text::describe_action;
     use hb_sim::offer::Effect;
     use hb_sim::{DynHistory, History};
     use hb_test_support::{accept, assert_scene_fits_at_samples, offers_at};
@@ -289,5 +290,12 @@ mod tests {
             let step = steps.iter().find(|step| step.id == id).unwrap();
             assert!(matches!(step.effect, Effect::Refuse(text) if text.contains(reason)));
         }
+    }
+
+    #[test]
+    fn a_request_says_whether_it_names_its_client_or_its_server() {
+        let run = parse_run("scenario=election;do=1ms:write:n1,2ms:write:n7,3ms:read:n3");
+        let labels = Vec::from_iter(run.actions.iter().map(|action| describe_action(&run, action)));
+        assert_eq!(labels, ["Write by Ana", "Write to S5", "Read from S1"]);
     }
 }
