@@ -5,9 +5,9 @@ use fantoccini::key::Key;
 use crate::support::session::{Session, browser};
 use crate::support::{lab, scene};
 
-/// Moves the drag handle in a diagram one step to the right.
-async fn nudge(session: &Session, diagram: &str) {
-    session.execute(&format!("document.querySelector('{diagram} [role=slider]').focus()")).await;
+/// Moves the picture's drag handle one step to the right.
+async fn nudge(session: &Session) {
+    session.execute(&format!("{}.querySelector('[role=slider]').focus()", scene::CANVAS)).await;
     session.press_key(Key::Right).await;
 }
 
@@ -17,8 +17,7 @@ fn credits_hold_throughput_as_load_rises() {
         lab::open_run(&session, "backpressure", "scenario=credits;at=end").await;
         lab::select_visualization(&session, "backpressure", "curve").await;
         scene::wait_for_text(&session, "120%").await;
-        session.execute(&format!("{}.querySelector('[role=slider]').focus()", scene::CANVAS)).await;
-        session.press_key(Key::Right).await;
+        nudge(&session).await;
         scene::wait_for_text(&session, "121%").await;
         session.wait_for_text("#lab-backpressure", "Credits hold the producer to 102").await;
     });
@@ -28,10 +27,10 @@ fn credits_hold_throughput_as_load_rises() {
 fn a_longer_shutdown_delay_removes_the_last_losses() {
     browser().run_test(|session| async move {
         lab::open_run(&session, "discovery", "refresh=1s;delay=1s;at=end;view=requests").await;
-        let chart = "[data-view=requests] [data-canvas=wide] svg";
-        let is_lossless = format!("document.querySelector('{chart}').ariaLabel.endsWith(' 0.')");
+        let is_lossless =
+            format!("{}.querySelector('svg').ariaLabel.endsWith('lost 0.')", scene::CANVAS);
         session.wait_until("losses are drawn", &format!("!{is_lossless}")).await;
-        nudge(&session, chart).await;
+        nudge(&session).await;
         session.wait_until("no losses are drawn", &is_lossless).await;
         session.wait_for_text("#lab-discovery", "No requests were lost").await;
     });
@@ -46,7 +45,8 @@ fn moving_the_crash_moves_the_rebalance() {
         session.execute(&format!("{slider}.focus()")).await;
         session.press_key(Key::Right).await;
         lab::select_visualization(&session, "queue-vs-log", "partitions").await;
-        let moved = "document.querySelector('[data-view=partitions] [data-canvas=wide] svg')?.ariaLabel.includes('Worker B from 51 s')";
-        session.wait_until("Worker B takes over later", moved).await;
+        let description = format!("{}?.querySelector('svg').ariaLabel", scene::CANVAS);
+        let moved = format!("{description}.includes('Worker B from 51 s')");
+        session.wait_until("Worker B takes over later", &moved).await;
     });
 }
