@@ -81,3 +81,13 @@ fn a_planned_stop_is_not_listed_as_a_crash() {
     assert!(planned.contains("Stock D stops") && !planned.contains("crash"), "{planned}");
     assert!(simulate("refresh=1s;mode=killed;lease=3s").transcript().contains("Stock C crashes"));
 }
+
+#[test]
+fn a_planned_stop_is_not_charted_as_a_fault() {
+    let faults = |link| {
+        let history = simulate(link);
+        hb_lab_views::service::fault_periods(history.last().recording(), history.end()).len()
+    };
+    assert_eq!(faults("refresh=1s;replace=2"), 0);
+    assert_eq!(faults("refresh=1s;mode=killed;lease=3s"), 1);
+}

@@ -175,6 +175,11 @@ pub fn fault_periods(recording: &Recording, until: Micros) -> Vec<Range<Micros>>
 
     let period = |(index, start): (usize, &Event)| {
         let Change::Fault(kind) = start.change else { return None };
+        // Deregistering an instance, and then stopping it, is a planned shutdown.
+        if recording.active_faults(start.node, start.at).contains(&FaultKind::Drain) {
+            return None;
+        }
+
         let recovery = (start.node, Change::Fault(kind.recovery()?));
         let end = events.iter().skip(index).find(|event| (event.node, event.change) == recovery);
         (start.at > Micros::ZERO).then(|| start.at..end.map_or(last, |event| event.at))
