@@ -226,7 +226,9 @@ impl Moment<'_> {
                 Change::Fault(FaultKind::Register) => status.is_drained = false,
                 Change::Unhealthy => status.is_unhealthy = true,
                 Change::Healthy => status.is_unhealthy = false,
-                Change::Ejected(duration) => status.is_ejected = self.at < event.at.plus(duration),
+                Change::Ejected { duration, .. } => {
+                    status.is_ejected = self.at < event.at.plus(duration)
+                }
                 _ => {}
             }
         }

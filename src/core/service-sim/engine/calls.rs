@@ -376,7 +376,7 @@ impl Context {
             if canceled {
                 balancer.cancel(now, instance);
             } else if let Some(duration) = balancer.finish(now, instance, healthy) {
-                self.emit(Node { component, instance }, Change::Ejected(duration));
+                self.emit(Node { component, instance }, Change::Ejected { duration, caller: from });
             }
         }
 

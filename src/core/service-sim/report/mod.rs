@@ -134,7 +134,7 @@ impl Event {
                 };
                 format!("{verb} its circuit breaker for {callee}")
             }
-            Change::Ejected(duration) => format!("is ejected as an outlier for {duration}"),
+            Change::Ejected { duration, .. } => format!("is ejected as an outlier for {duration}"),
             Change::Promoted => "is promoted to primary".to_owned(),
             Change::Replaced => "is replaced by a new replica".to_owned(),
             Change::Migrated(to) => format!("hands keys over to {}", topology.name(to)),
@@ -200,8 +200,13 @@ pub enum Change {
     Fault(FaultKind),
     /// The instance's circuit breaker on this edge changed state.
     Breaker(EdgeId, BreakerState),
-    /// A load balancer ejected the instance as an outlier for this long.
-    Ejected(Micros),
+    /// A load balancer ejected the instance as an outlier.
+    Ejected {
+        /// How long it stays ejected.
+        duration: Micros,
+        /// The instance whose failed call caused it.
+        caller: Node,
+    },
     /// Health checks took the instance out of rotation.
     Unhealthy,
     /// Health checks put it back.

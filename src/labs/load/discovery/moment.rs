@@ -5,10 +5,10 @@
 
 use hb_diagram::scene::Fault;
 use hb_service_lab::Recording;
-use hb_service_sim::{FaultKind, Scope, Span};
+use hb_service_sim::{Change, FaultKind, Scope, Span};
 use hb_sim::{Micros, cast};
 
-use super::world::{ATTEMPTS, CLIENTS, FIRST_TO_LEAVE, START, STOCK, TIMEOUT};
+use super::world::{ATTEMPTS, CLIENTS, FIRST_TO_LEAVE, START, STOCK};
 use super::{Discovery, Params};
 
 /// The number of instances in the picture. The last is the one that leaves.
@@ -166,18 +166,11 @@ fn clients(params: &Params, recording: &Recording, leaving: usize, shift: Micros
     };
     let mut clients: Vec<Client> = (0..CLIENTS).map(client).collect();
 
-    if params.eject {
-        // Calls in flight at the stop fail too, and every client calls again within a few timeouts.
-        let stopped_at = params.stopped_at().plus(shift);
-        let start = stopped_at.minus(TIMEOUT);
-        let end = stopped_at.plus(Micros(4 * TIMEOUT.0));
-        let failed = calls(recording, start, end)
-            .filter(|call| call.instance == leaving && call.span.failure.is_some());
-        for call in failed {
-            if let Some(client) = clients.get_mut(call.client) {
-                let failed_at = call.span.end.map(|end| end.minus(shift));
-                client.ejects_at = client.ejects_at.into_iter().chain(failed_at).min();
-            }
+    for event in recording.report.events.iter().filter(|event| event.node.instance == leaving) {
+        if let Change::Ejected { caller, .. } = event.change
+            && let Some(client) = clients.get_mut(caller.instance)
+        {
+            client.ejects_at.get_or_insert(event.at.minus(shift));
         }
     }
 

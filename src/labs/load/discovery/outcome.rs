@@ -64,7 +64,7 @@ impl Outcome {
 
         let is_listed = moment.callers_at(moment.now) > 0;
         let is_ejected = recording.events_until(at).iter().any(|event| {
-            event.node.instance == instance && matches!(event.change, Change::Ejected(_))
+            event.node.instance == instance && matches!(event.change, Change::Ejected { .. })
         });
         let has_aborted = || {
             period

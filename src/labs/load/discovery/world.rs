@@ -26,7 +26,7 @@ pub(super) const CLIENTS: usize = 50;
 /// Requests per second, from all clients together.
 const RATE: u32 = 500;
 /// How long a client waits for a response.
-pub(super) const TIMEOUT: Micros = Micros::from_secs(2);
+const TIMEOUT: Micros = Micros::from_secs(2);
 /// The index of the first instance to go down.
 pub(super) const FIRST_TO_LEAVE: usize = 2;
 /// When its shutdown begins. No request takes longer than this, so the load is steady by then.
@@ -203,8 +203,6 @@ impl ServiceLab for Params {
         };
         let duration = Micros::from_secs(seconds_for(self.replaced));
         let interval = Micros::from_millis(if self.replaced > 1 { 1_000 } else { 500 });
-        // Ejections differ between shutdowns, and only a trace says which client made one.
-        let traced_shutdowns = if self.eject { self.replaced } else { 1 };
 
         vec![Setup {
             design: self.design(),
@@ -213,7 +211,7 @@ impl ServiceLab for Params {
                 ..Workload::new(duration, vec![traffic])
             },
             faults: self.faults(),
-            sampling: Sampling::First(u64::from(RATE) * seconds_for(traced_shutdowns)),
+            sampling: Sampling::First(u64::from(RATE) * seconds_for(1)),
             captions: vec![(SHOP, format!("{} refresh", self.refresh))],
             ..Setup::default()
         }]

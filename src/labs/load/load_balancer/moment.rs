@@ -288,7 +288,7 @@ fn trouble(snapshot: &Snapshot<'_>, instance: &Instance, balancers: usize) -> Op
     // Each load balancer ejects a server on its own.
     let ejections = recording.events_until(at).iter().filter(|event| {
         event.node == instance.node
-            && matches!(event.change, Change::Ejected(length) if at < event.at.plus(length))
+            && matches!(event.change, Change::Ejected { duration, .. } if at < event.at.plus(duration))
     });
 
     if faults.contains(&FaultKind::Drain) {

@@ -42,10 +42,9 @@ fn check_picture(sample: &Sample<'_, World>, outcome: &Outcome) {
             let has = |is_kind: fn(&FaultKind) -> bool| faults.iter().any(is_kind);
             let is_true = match word_for(scene, prefix, node.instance).as_deref() {
                 Some("offline") => faults.contains(&FaultKind::Drain),
-                Some("ejected") => recording
-                    .events_until(at)
-                    .iter()
-                    .any(|event| event.node == node && matches!(event.change, Change::Ejected(_))),
+                Some("ejected") => recording.events_until(at).iter().any(|event| {
+                    event.node == node && matches!(event.change, Change::Ejected { .. })
+                }),
                 // The pool has room for only a count.
                 Some("unhealthy") => {
                     recording.faults_at(at).len() <= unhealthy_count(scene, prefix)
@@ -99,7 +98,7 @@ fn check_causes(sample: &Sample<'_, World>, outcome: &Outcome) {
 
     let is_confirmed = match outcome.finding {
         Finding::Ejected { server } => {
-            has_had(server, |change| matches!(change, Change::Ejected(_)))
+            has_had(server, |change| matches!(change, Change::Ejected { .. }))
         }
         Finding::SentToCrashed { server, .. } | Finding::LostInCrash { server } => {
             has_crashed(server)

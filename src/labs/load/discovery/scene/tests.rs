@@ -72,7 +72,7 @@ fn a_later_shutdown_shows_its_own_ejections() {
         let times = moment.clients.iter().filter_map(|client| client.ejects_at);
         let events = history.last().recording().events_until(at).iter();
         let recorded = events
-            .filter(|event| matches!(event.change, Change::Ejected(_)))
+            .filter(|event| matches!(event.change, Change::Ejected { .. }))
             .filter(|event| event.node.instance == moment.instances[LEAVING]);
         assert_eq!(times.filter(|&time| time <= moment.now).count(), recorded.count());
     }
@@ -100,4 +100,13 @@ fn totals_that_trail_the_picture_say_when_they_end() {
     );
     assert_eq!(stats(&history, at)[2].label, "Lost by 1 s");
     assert_eq!(stats(&history, history.end())[2].label, "Lost requests");
+}
+
+#[test]
+fn the_last_shutdown_of_a_long_deploy_shows_its_ejections() {
+    let history = simulate("mode=last;delay=16s;refresh=8s;replace=10;eject=on");
+    let moment = Moment::read(history.last(), Micros::from_secs(236));
+
+    assert!(moment.clients.iter().any(|client| client.drops_at > moment.now));
+    assert_eq!(moment.callers_at(moment.now), 0);
 }
