@@ -73,7 +73,7 @@ pub struct Views {
     /// A service lab's recordings, one for each design.
     pub recordings: Option<Query<Arc<[Recording]>>>,
     /// See [`Self::with_adjustment`].
-    pub adjustment: Option<Query<Option<Run>>>,
+    pub adjustment: Option<Query<Option<Run>, Run>>,
     /// A lab to open next.
     pub related: Option<RelatedLab>,
     /// Whether figures play at a lesson's pace, for a lab that replays after every selection.
@@ -101,9 +101,13 @@ impl Views {
     }
 
     /// Lets the lab change the run on its own behalf, such as to extend it. Undo skips the change.
-    /// `adjust` runs on every frame, and must return `None` for a run that it has returned.
-    pub fn with_adjustment<W: World>(self, adjust: fn(&Frame<'_, W>) -> Option<Run>) -> Self {
-        Self { adjustment: Some(Query::of_frame(adjust)), ..self }
+    /// `adjust` gets each frame and the previous frame's run. It must return `None` for a run that
+    /// it has returned.
+    pub fn with_adjustment<W: World>(self, adjust: fn(&Frame<'_, W>, &Run) -> Option<Run>) -> Self {
+        Self {
+            adjustment: Some(Query::new(move |frame, previous| adjust(frame, &previous))),
+            ..self
+        }
     }
 
     /// Returns the view with this ID, or else the scene.

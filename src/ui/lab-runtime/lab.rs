@@ -156,10 +156,13 @@ impl LabState {
 
     fn follow_adjustments(self, views: &Views) {
         let Some(adjustment) = views.adjustment.clone() else { return };
-        Effect::new(move |_| {
-            if let Some(run) = adjustment.get(&self.context.get()).flatten() {
+        Effect::new(move |previous: Option<Run>| {
+            let context = self.context.get();
+            let previous = previous.unwrap_or_else(|| context.run.clone());
+            if let Some(run) = adjustment.call(&context, previous).flatten() {
                 self.playback.edit_without_undo(run);
             }
+            context.run.clone()
         });
     }
 

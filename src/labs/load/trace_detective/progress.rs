@@ -1,7 +1,5 @@
 //! Keeps the reader's evidence and diagnosis with the incident that they belong to.
 
-use std::sync::atomic::{AtomicBool, Ordering};
-
 use hb_lab_views::Frame;
 use hb_service_lab::ServiceLab;
 use hb_sim::Run;
@@ -23,21 +21,17 @@ fn restarted(run: &Run) -> Run {
 }
 
 /// Returns the change that must follow the reader's latest one, if any.
-pub(super) fn adjust(frame: &Frame<'_, World>) -> Option<Run> {
-    restart_for_new_incident(frame).or_else(|| reveal_after_wrong_diagnosis(frame))
+pub(super) fn adjust(frame: &Frame<'_, World>, previous: &Run) -> Option<Run> {
+    restart_for_new_incident(frame, previous).or_else(|| reveal_after_wrong_diagnosis(frame))
 }
 
 /// Restarts the investigation for each new incident, because a diagnosis that carried over would
 /// reveal the next answer. An opened link keeps its own diagnosis.
-fn restart_for_new_incident(frame: &Frame<'_, World>) -> Option<Run> {
+fn restart_for_new_incident(frame: &Frame<'_, World>, previous: &Run) -> Option<Run> {
     let identify = |run: &Run| (run.seed, run.config.get(INCIDENT));
     let incident = identify(&frame.run);
 
-    // A run doesn't say which incident its diagnosis is for, so only an incident's first frame can
-    // tell a diagnosis that carried over from a new one.
-    let is_first_frame =
-        frame.cached(incident, |_| AtomicBool::new(true)).swap(false, Ordering::Relaxed);
-    let is_new = is_first_frame && incident != identify(&frame.opened);
+    let is_new = incident != identify(previous) && incident != identify(&frame.opened);
     is_new.then(|| restarted(&frame.run)).filter(|run| !run.same_history(&frame.run))
 }
 
@@ -60,16 +54,16 @@ mod tests {
 
     /// Changes the run as the reader would, and returns the lab's response.
     fn change(context: &mut Context, run: Run) -> Option<Run> {
-        context.run = run;
+        let previous = std::mem::replace(&mut context.run, run);
         context.activity.has_changed = true;
-        adjust(&context.frame().unwrap())
+        adjust(&context.frame().unwrap(), &previous)
     }
 
     #[test]
     fn a_new_incident_starts_over_once() {
         let opened = parse_run("seed=53;logs=on");
         let mut context = Context::simulate(&opened);
-        assert_eq!(adjust(&context.frame().unwrap()), None);
+        assert_eq!(adjust(&context.frame().unwrap(), &opened), None);
 
         let fresh = change(&mut context, Run { seed: 54, ..opened }).unwrap();
         assert_eq!((fresh.seed, fresh.config.get(LOGS)), (54, false));
