@@ -23,6 +23,8 @@ const WAITING: &str = "var(--c5)";
 const PERIOD: usize = 96;
 /// The places for dots within a period, in an order that spreads out any number of them.
 const PLACES: [usize; 8] = [24, 72, 0, 48, 36, 84, 12, 60];
+/// The diameter of a worker's dot.
+const WORKER_SIZE: f64 = 4.4;
 /// The bars in a queue or a log at its fullest.
 const BARS: usize = 10;
 /// The bars in a queue when there is no run.
@@ -153,7 +155,7 @@ impl Painter<'_> {
         let at_rest = InstanceState { role: Some(role), ..InstanceState::default() };
         let state = load.and_then(|load| load.instances.get(instance)).copied().unwrap_or(at_rest);
 
-        let mut elements = instance_shape(component.kind, grid.unit, state, load);
+        let mut elements = instance_shape(component, grid.unit, state, load);
         elements.push(self.pile(node, state.waiting));
         if grid.shows_roles() {
             elements.push(role_tag(state, grid));
@@ -419,20 +421,26 @@ fn caption(node: &Node, notes: &[Note]) -> Vec<Element> {
 
 /// Draws an instance's outline, its contents, and a cross if it's down.
 fn instance_shape(
-    kind: Kind,
+    component: &Component,
     size: Point,
     state: InstanceState,
     load: Option<&Load>,
 ) -> Vec<Element> {
+    let kind = component.kind;
+    let own_color = glyph::color(kind, component.title());
     let (color, tint) = match (state.health, state.role) {
         (Health::Down, _) => (INK, 0.8),
         (Health::Overloaded | Health::Impaired(_), _) => (ERROR, 0.2),
         (Health::Idle, _) => (WIRE, 0.0),
-        (Health::Healthy, Some(Role::Replica)) => (glyph::color(kind), 0.03),
-        (Health::Healthy, _) => (glyph::color(kind), 0.13),
+        (Health::Healthy, Some(Role::Replica)) => (own_color, 0.03),
+        (Health::Healthy, _) => (own_color, 0.13),
     };
 
-    let Glyph { outline, detail } = glyph::outline(kind, size);
+    let Glyph { outline, detail } = match kind {
+        // With a gap between their rack units, three instances would look like six.
+        Kind::Service => glyph::server_with_gap(size, 0.0),
+        _ => glyph::outline(kind, size),
+    };
     let is_dashed = matches!(state.health, Health::Idle | Health::Impaired(_));
     let body = tinted(outline, color, tint)
         .with("stroke-width", if state.role == Some(Role::Promoted) { 3.0 } else { 1.5 })
@@ -446,7 +454,14 @@ fn instance_shape(
         String::new()
     };
 
-    let mut elements = vec![body, line(detail, color, 1.2)];
+    let detail = match kind {
+        Kind::Client => path(detail).with("fill", color),
+        // A server's workers take the place of its lights and slots.
+        Kind::Service if state.workers.is_some() => line(String::new(), color, 1.2),
+        _ => line(detail, color, 1.2),
+    };
+
+    let mut elements = vec![body, detail];
     elements.extend(contents(kind, size, state, load, color));
     elements.push(line(cross, BACKGROUND, 3.0));
     elements
@@ -471,11 +486,14 @@ fn contents(
         }
         Kind::Cache => [path(glyph::bolt(size)).with("fill", color), blank()],
         Kind::Queue | Kind::Log => [backlog(kind, width, state.waiting, load, color), blank()],
-        Kind::Service => worker_dots(state, (width - 6.0, height - 8.0), 0.0, color),
+        Kind::Service => {
+            let racks = [height / 4.0, -height / 4.0];
+            worker_dots(state, (width - 3.0, height / 2.0 - 3.0), &racks, color)
+        }
         // The dots in these shapes are below the center, to clear a lid or a cloud's narrow top.
-        Kind::Database => worker_dots(state, (width - 6.0, 0.55 * height), 0.15 * height, color),
+        Kind::Database => worker_dots(state, (width - 6.0, 0.55 * height), &[0.15 * height], color),
         Kind::ObjectStorage | Kind::External => {
-            worker_dots(state, (0.55 * width, 0.4 * height), 0.15 * height, color)
+            worker_dots(state, (0.55 * width, 0.4 * height), &[0.15 * height], color)
         }
         Kind::Client | Kind::Cdn | Kind::LoadBalancer => [blank(), blank()],
     }
@@ -504,27 +522,38 @@ fn backlog(
     line(data.collect(), color, 0.6 * step)
 }
 
-/// Draws an instance's busy and idle workers, in an area whose center is at `center_y`. If there
-/// are too many to fit, the dots show the busy share.
+/// Draws an instance's busy and idle workers, divided among areas of one size whose centers are at
+/// `centers_y`. If there are too many to fit, the dots show the busy share.
 fn worker_dots(
     state: InstanceState,
     (width, height): Point,
-    center_y: f64,
+    centers_y: &[f64],
     color: &'static str,
 ) -> [Element; 2] {
     // Unlimited workers get no dots, but keep their two empty paths.
     let (busy, workers) = state.workers.unwrap_or_default();
     let max_columns = glyph::fit(width, DOT);
-    let slots = (max_columns * glyph::fit(height, DOT)).min(workers as usize);
-    let rows = slots.div_ceil(max_columns).max(1);
-    let columns = slots.div_ceil(rows).max(1);
+    let slots = (centers_y.len() * max_columns * glyph::fit(height, DOT)).min(workers as usize);
+    let slots_per_area = slots.div_ceil(centers_y.len());
+    let rows = slots_per_area.div_ceil(max_columns).max(1);
+    let columns = slots_per_area.div_ceil(rows).max(1);
 
     let is_busy = |slot: usize| busy * slots as u64 > slot as u64 * u64::from(workers);
     let busy_slots = (0..slots).filter(|&slot| is_busy(slot)).count();
 
-    let bottom = center_y + (rows - 1) as f64 * DOT / 2.0;
-    let dots = |range| line(glyph::dots(range, slots, columns, bottom), color, 4.4);
-    [dots(0..busy_slots), dots(busy_slots..slots).with("opacity", 0.2)]
+    let mut busy_dots = String::new();
+    let mut idle_dots = String::new();
+    for (area, center_y) in centers_y.iter().enumerate() {
+        let in_area =
+            |count: usize| count.saturating_sub(area * slots_per_area).min(slots_per_area);
+        let total = in_area(slots);
+        let first_idle = in_area(busy_slots);
+
+        let bottom = center_y + (rows - 1) as f64 * DOT / 2.0;
+        busy_dots += &glyph::dots(0..first_idle, total, columns, bottom);
+        idle_dots += &glyph::dots(first_idle..total, total, columns, bottom);
+    }
+    [line(busy_dots, color, WORKER_SIZE), line(idle_dots, color, WORKER_SIZE).with("opacity", 0.2)]
 }
 
 /// Names a database instance's role, by its initial if there is no room for more.

@@ -1,7 +1,9 @@
-//! The shapes of components, and the grid that their instances form.
+//! The shapes and colors of components in every kind of diagram, and the grid that their instances
+//! form.
 
 use std::fmt::Write;
 
+use crate::scene::{Person, Tone};
 use crate::{Component, Kind};
 
 /// A position, or a width and a height.
@@ -23,6 +25,8 @@ const ROLE_HEIGHT: f64 = 14.0;
 const MIN_GLOBE_PITCH: f64 = 28.0;
 /// The most rows of waiting requests above an instance, if the instances take several rows.
 const MAX_WRAPPED_PILE_ROWS: usize = 2;
+/// The space between a server's two rack units, as a share of its height.
+const RACK_GAP: f64 = 0.12;
 
 /// The path data of an icon.
 pub struct Glyph {
@@ -91,8 +95,8 @@ impl Grid {
         // An instance shrinks to fit its column, and is never much taller than it is wide.
         let (width, height) = preferred_size(kind, count, shard_size);
         let width = (scale * width).min((limit + GUTTER) / columns as f64 - GUTTER);
-        let height =
-            if kind == Kind::Cdn { width } else { (scale * height).min(1.2 * width + 8.0) };
+        let is_round = matches!(kind, Kind::Client | Kind::Cdn);
+        let height = if is_round { width } else { (scale * height).min(1.2 * width + 8.0) };
 
         let pile_rows = match kind {
             Kind::Client | Kind::Queue | Kind::Log | Kind::LoadBalancer => 0,
@@ -181,25 +185,30 @@ impl Grid {
 /// Returns the size of one of `count` instances, where there is room for it.
 const fn preferred_size(kind: Kind, count: usize, shard_size: usize) -> Point {
     match kind {
-        Kind::Client => (40.0, 42.0),
-        Kind::Cdn | Kind::LoadBalancer => (40.0, 40.0),
+        Kind::Client | Kind::Cdn | Kind::LoadBalancer => (40.0, 40.0),
         Kind::Queue | Kind::Log => (76.0, 28.0),
         Kind::Service | Kind::Cache if count > 1 => (34.0, 36.0),
         Kind::Database if shard_size > 1 => (58.0, 42.0),
         Kind::Database | Kind::ObjectStorage => (46.0, 44.0),
-        Kind::Service | Kind::Cache | Kind::External => (58.0, 38.0),
+        Kind::Service => (44.0, 38.0),
+        Kind::Cache | Kind::External => (58.0, 38.0),
     }
 }
 
-/// Returns the color of a kind of component.
-pub const fn color(kind: Kind) -> &'static str {
-    match kind {
-        Kind::Service => "var(--c1)",
-        Kind::Cache | Kind::Cdn => "var(--c5)",
-        Kind::Database | Kind::ObjectStorage => "var(--c3)",
-        Kind::Queue | Kind::Log => "var(--c4)",
-        Kind::Client | Kind::LoadBalancer | Kind::External => "var(--c8)",
-    }
+/// Returns a component's color. A client such as “Ana” or “Ana’s phone” has that person's.
+pub fn color(kind: Kind, name: &str) -> &'static str {
+    let tone = match kind {
+        Kind::Client => {
+            let owner = name.split_once(['’', '\'']).map_or(name, |(owner, _)| owner);
+            Person::named(owner).map_or(Tone::Gray, |person| person.tone)
+        }
+        Kind::Service => Tone::Blue,
+        Kind::Cache | Kind::Cdn => Tone::Gold,
+        Kind::Database | Kind::ObjectStorage => Tone::Green,
+        Kind::Queue | Kind::Log => Tone::Purple,
+        Kind::LoadBalancer | Kind::External => Tone::Gray,
+    };
+    tone.color()
 }
 
 /// Returns path data for a shape's outline and for the lines inside it. They are drawn in a square
@@ -212,18 +221,8 @@ pub fn outline(kind: Kind, size: Point) -> Glyph {
     let rounded_box = |radius| rounded((0.0, 0.0), size, radius);
 
     let (outline, detail) = match kind {
-        Kind::Client => (
-            rounded(
-                (0.45 * half_width, 0.2 * half_height),
-                (1.1 * half_width, 1.6 * half_height),
-                4.0,
-            ),
-            stretched(
-                "M -.1 .7 L -.55 .7 L -.55 -.8 L .55 -.8 L .55 -.6 \
-                 M -.55 .5 L -1 .5 L -1 -1 L .1 -1 L .1 -.8 \
-                 M .3 .78 L .6 .78",
-            ),
-        ),
+        Kind::Client => return person(size),
+        Kind::Service => return server(size),
         Kind::Cdn => (
             rounded_box(half_width),
             stretched("M -1 0 L 1 0 M 0 -1 C -.65 -.5 -.65 .5 0 1 C .65 .5 .65 -.5 0 -1"),
@@ -232,7 +231,6 @@ pub fn outline(kind: Kind, size: Point) -> Glyph {
             rounded_box(half_width),
             stretched("M -.6 0 L .6 0 M .6 -.42 L 0 -.42 L 0 .42 L .6 .42"),
         ),
-        Kind::Service => (rounded_box(half_width.min(12.0) / 2.0), String::new()),
         Kind::Cache => (rounded_box(half_width.min(18.0) / 2.0), String::new()),
         Kind::Database => (
             stretched("M -1 -.72 C -1 -1.1 1 -1.1 1 -.72 L 1 .72 C 1 1.1 -1 1.1 -1 .72 Z"),
@@ -268,11 +266,18 @@ pub fn person(size: Point) -> Glyph {
 
 /// Returns path data for two rack units, and for the light and the slot on each.
 pub fn server(size: Point) -> Glyph {
+    server_with_gap(size, RACK_GAP)
+}
+
+/// Like [`server`], with this share of its height between the rack units.
+pub fn server_with_gap(size: Point, gap: f64) -> Glyph {
     let (width, height) = size;
-    let unit = |y: f64| rounded((0.0, y * height), (width, 0.44 * height), 0.08 * width);
-    let front =
-        "M -.62 -.56 L -.56 -.56 M 0 -.56 L .62 -.56 M -.62 .56 L -.56 .56 M 0 .56 L .62 .56";
-    Glyph { outline: unit(-0.28) + &unit(0.28), detail: stretch(front, size) }
+    let unit_size = (width, (1.0 - gap) / 2.0 * height);
+    let unit = |y: f64| rounded((0.0, y * height / 2.0), unit_size, 0.08 * width);
+    let front = |y: f64| stretch(&format!("M -.62 {y} L -.56 {y} M 0 {y} L .62 {y}"), size);
+
+    let middle = gap.midpoint(1.0);
+    Glyph { outline: unit(-middle) + &unit(middle), detail: front(-middle) + &front(middle) }
 }
 
 /// Returns path data for a cache's lightning bolt.

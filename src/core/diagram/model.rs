@@ -51,13 +51,13 @@ const fn one() -> usize {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Kind {
-    /// A stack of phones.
+    /// A person.
     Client,
     /// A globe.
     Cdn,
     /// A circle with a fork in it.
     LoadBalancer,
-    /// A rounded box.
+    /// A server with two rack units.
     Service,
     /// A box with a lightning bolt.
     Cache,

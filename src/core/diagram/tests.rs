@@ -2,7 +2,7 @@
 
 use crate::{
     layout::{Edge, Node},
-    scene::Rect,
+    scene::{Rect, Tone},
     text::LINE,
     *,
 };
@@ -247,4 +247,39 @@ fn a_diagram_spells_out_only_the_abbreviations_that_it_uses() {
     diagram.components[3].instances = 1;
     let drawing = drawing(&diagram);
     assert!(drawing.contains(">replica<") && !drawing.contains(" = "), "{drawing}");
+}
+
+/// Draws a diagram of one component.
+fn draw_alone(component: Component, activity: Option<&Activity>) -> String {
+    let diagram = Diagram { components: vec![component], connections: Vec::new() };
+    Layout::new(diagram, Format::Tall, Detail::Plain).draw(activity, &|_| Vec::new()).to_string()
+}
+
+#[test]
+fn a_client_has_the_color_of_the_person_that_it_is_named_for() {
+    let stylesheet = include_str!("../../../style/scene.css");
+    for (name, tone) in [
+        ("Ana", Tone::Blue),
+        ("Ben’s laptop", Tone::Purple),
+        ("Cleo", Tone::Gold),
+        ("Analysts", Tone::Gray),
+    ] {
+        let drawing = draw_alone(Component::new(name, Kind::Client), None);
+        assert!(drawing.contains(tone.color()), "{name}: {drawing}");
+
+        let rule = format!("[data-color=\"{}\"] {{\n  color: {};", tone.id(), tone.color());
+        assert!(stylesheet.contains(&rule), "{name} has another color in a scene");
+    }
+}
+
+#[test]
+fn a_server_has_a_dot_for_each_busy_and_idle_worker() {
+    let state = InstanceState { workers: Some((5, 7)), ..InstanceState::default() };
+    let load = Load { instances: vec![state], ..Load::default() };
+    let activity = Activity { components: vec![load], ..Activity::default() };
+
+    let drawing = draw_alone(Component::new("API", Kind::Service), Some(&activity));
+
+    let dots = drawing.split("<path").map(|path| path.matches("h0").count());
+    assert_eq!(Vec::from_iter(dots.filter(|count| *count > 0)), [5, 2]);
 }

@@ -42,7 +42,7 @@ fn diagram(trace: &Trace) -> Diagram {
 
 /// Gives people their usual colors. A machine's color differs between labs, so it gets none.
 fn tone_of(name: &str) -> Tone {
-    Person::ALL.iter().find(|person| person.name == name).map_or(Tone::Ink, |person| person.tone)
+    Person::named(name).map_or(Tone::Ink, |person| person.tone)
 }
 
 fn position(node: NodeId, at: Micros) -> Position {

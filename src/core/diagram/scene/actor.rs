@@ -103,7 +103,8 @@ impl Actor {
             }
             Icon::Component(kind) => glyph::outline(kind, size),
         };
-        let detail_class = if self.icon == Icon::Person { "scene-solid" } else { "scene-detail" };
+        let is_person = matches!(self.icon, Icon::Person | Icon::Component(Kind::Client));
+        let detail_class = if is_person { "scene-solid" } else { "scene-detail" };
         [path("scene-body", outline), path(detail_class, detail)]
     }
 

@@ -71,6 +71,22 @@ impl Tone {
             Self::Red => "red",
         }
     }
+
+    /// Returns the theme variable that `style/scene.css` gives it, for a drawing that can be saved
+    /// without that stylesheet.
+    pub(crate) const fn color(self) -> &'static str {
+        match self {
+            Self::Ink => "var(--ink)",
+            Self::Gray => "var(--c8)",
+            Self::Blue => "var(--c1)",
+            Self::Purple => "var(--c4)",
+            Self::Gold => "var(--c5)",
+            Self::Green => "var(--success)",
+            Self::Navy => "var(--c6)",
+            Self::Olive => "var(--c7)",
+            Self::Red => "var(--error)",
+        }
+    }
 }
 
 /// A measurement under a scene.

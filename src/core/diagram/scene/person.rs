@@ -20,4 +20,9 @@ impl Person {
     pub const CLEO: Self = Self { name: "Cleo", tone: Tone::Gold };
     /// Everyone, in order.
     pub const ALL: [Self; 3] = [Self::ANA, Self::BEN, Self::CLEO];
+
+    /// Returns the person with this name.
+    pub fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|person| person.name == name)
+    }
 }

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use super::{
-    Event, Message, Tone,
+    Event, Message, Participant, Tone,
     layout::{ARROW_RADIUS, Column, ICON_SIZE, Layout, Row, TextBox},
 };
 use crate::{
@@ -50,29 +50,27 @@ fn lifeline(layout: &Layout<'_>, column: &Column<'_>) -> Element {
 }
 
 fn participant(column: &Column<'_>) -> Element {
-    let icon = group((column.icon.x, column.icon.y)).containing(icon(column.participant.kind));
+    let icon = group((column.icon.x, column.icon.y)).containing(icon(column.participant));
     Element::new("g")
         .with("font-weight", 700)
         .containing([icon])
         .containing(lines(&column.name, INK))
 }
 
-/// Draws one person or one server as a scene does, and anything else as architecture diagrams do.
-fn icon(kind: Kind) -> [Element; 2] {
+fn icon(participant: &Participant) -> [Element; 2] {
+    let kind = participant.kind;
     let size = match kind {
         Kind::Queue | Kind::Log => (1.6 * ICON_SIZE, 0.7 * ICON_SIZE),
         Kind::Cache | Kind::External => (1.35 * ICON_SIZE, 0.95 * ICON_SIZE),
         _ => (ICON_SIZE, ICON_SIZE),
     };
     let Glyph { outline, detail } = match kind {
-        Kind::Client => glyph::person(size),
-        Kind::Service => glyph::server(size),
         Kind::Cache => Glyph { detail: glyph::bolt(size), ..glyph::outline(kind, size) },
         Kind::Queue => Glyph { detail: glyph::stretch(QUEUED, size), ..glyph::outline(kind, size) },
         _ => glyph::outline(kind, size),
     };
 
-    let color = glyph::color(kind);
+    let color = glyph::color(kind, &participant.name);
     let detail = match kind {
         Kind::Client | Kind::Cache => path(detail).with("fill", color),
         Kind::Queue => line(detail, color, 3.5),

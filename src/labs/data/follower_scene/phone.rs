@@ -14,8 +14,7 @@ const FIRST_POST_ROW: usize = 2;
 
 /// Returns the color of a user and their posts.
 pub fn tone_of(user: User) -> Tone {
-    let person = Person::ALL.into_iter().find(|person| person.name == user.name);
-    person.map_or(Tone::Gray, |person| person.tone)
+    Person::named(user.name).map_or(Tone::Gray, |person| person.tone)
 }
 
 /// Adds `user`'s phone, whose screen has the posts on `page`, and a gap for each missing one.
