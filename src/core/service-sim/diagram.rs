@@ -85,10 +85,10 @@ impl Design {
     }
 
     fn components(&self, connections: &[Connection]) -> Vec<Component> {
-        let clients = self
-            .clients
-            .iter()
-            .map(|client| component(&client.name, Kind::Client, 1, String::new()));
+        let clients = self.clients.iter().map(|client| {
+            let kind = if client.automated { Kind::Service } else { Kind::Client };
+            component(&client.name, kind, 1, String::new())
+        });
         let services = self.services.iter().map(|service| service_component(service, connections));
         let caches = self.caches.iter().map(|cache| self.cache_component(cache, connections));
         let databases = self.databases.iter().map(database_component);

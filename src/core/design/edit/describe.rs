@@ -61,7 +61,7 @@ impl Draft<'_> {
         let design = self.design();
         let name = component.name.as_str();
 
-        if component.kind == Kind::Client {
+        if design.clients.iter().any(|client| client.name == name) {
             String::new()
         } else if self.is_external(name) {
             "External".to_owned()

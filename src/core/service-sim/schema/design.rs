@@ -43,6 +43,9 @@ pub struct Client {
     pub name: String,
     /// The number of client processes. Sessions are divided among them in turn.
     pub instances: usize,
+    /// Whether it's a program, such as a batch job. Diagrams then draw a server, not a person.
+    #[serde(skip_serializing_if = "is_default")]
+    pub automated: bool,
     /// The steps of its only endpoint.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub steps: Vec<Step>,
@@ -54,7 +57,7 @@ pub struct Client {
 impl Client {
     /// Creates a client with one instance and one endpoint.
     pub fn new(name: &str, steps: Vec<Step>) -> Self {
-        Self { name: name.to_owned(), instances: 1, steps, endpoints: Vec::new() }
+        Self { name: name.to_owned(), instances: 1, automated: false, steps, endpoints: Vec::new() }
     }
 }
 
