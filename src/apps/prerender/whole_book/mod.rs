@@ -29,9 +29,9 @@ pub fn head() -> PageMeta {
 pub fn html(book: &Book, site_url: Option<&SiteUrl>) -> String {
     let sources = sources(book);
     let chapters = book.chapters.iter().map(|chapter| chapter.card.slug.clone());
-    let worked_designs = book.worked_designs.iter().map(|design| design.page.card.slug.clone());
+    let designs = book.worked_designs.iter().map(|design| design.page.card.slug.clone());
     let page = SinglePage {
-        chapters: chapters.chain(worked_designs).collect(),
+        chapters: chapters.chain(designs).collect(),
         sources: (1..).zip(&sources).map(|(number, source)| (source.key.clone(), number)).collect(),
     };
 
