@@ -24,7 +24,7 @@ pub static LAB: Lab = Lab {
     scenarios: SCENARIOS,
     initial_scenario: Some(INITIAL),
     symptoms: SYMPTOMS,
-    // The last metric only grades a drill, so it isn't listed.
+    // The last metric only grades a flashcard, so it isn't listed.
     metrics: Metric::OPTIONS.split_at(Metric::AvailableOperations as usize).0,
     references: REFERENCES,
     experiment: Some(super::experiment),

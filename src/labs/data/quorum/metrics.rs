@@ -26,7 +26,7 @@ pub(super) fn metric(history: &History<Cluster<Quorum>>, metric: Metric) -> Opti
             last.map_or(0.0, |read| read.version.into())
         }
         Metric::AcknowledgedWrites => writes().count() as f64,
-        // Drills need a single number: 0 = neither, 1 = only writes, 2 = only reads, 3 = both.
+        // Flashcards need one number: 0 = neither, 1 = only writes, 2 = only reads, 3 = both.
         Metric::AvailableOperations => {
             let can_write = writes().next().is_some();
             let can_read = reads().next().is_some();

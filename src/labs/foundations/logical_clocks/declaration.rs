@@ -14,7 +14,7 @@ pub static LAB: Lab = Lab {
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    // The last metric only grades a drill, so it isn't listed.
+    // The last metric only grades a flashcard, so it isn't listed.
     metrics: Metric::OPTIONS.split_at(Metric::Vector as usize).0,
     references: REFERENCES,
     // The outcome text describes happens-before, which doesn't depend on the timestamps.

@@ -36,7 +36,7 @@ pub(super) fn metric(world: &LogicalClocks, metric: Metric) -> Option<f64> {
             let lengths = world.events().iter().map(|event| event.timestamps.lamport.0);
             lengths.max().unwrap_or(0) as f64
         }
-        // Drills need a single number, so [2,3,1] is encoded as 231.
+        // Flashcards need a single number, so [2,3,1] is encoded as 231.
         Metric::Vector => {
             let event = world.events().get(world.selected_event()?)?;
             concat_digits(event.timestamps.vector.0.iter().copied())? as f64

@@ -23,7 +23,7 @@ pub(super) fn metric(history: &History<Cluster<Saga>>, metric: Metric) -> Option
             paid_services.map(compensations).sum::<u64>() as f64
         }
         Metric::Compensations => services(world).map(compensations).sum::<u64>() as f64,
-        // The review drill needs a single number: 21 means C2, then C1.
+        // The flashcard needs a single number: 21 means C2, then C1.
         Metric::Undone => concat_digits(undone(world))? as f64,
         Metric::NetCharges => {
             services(world).fold(0_i64, |sum, service| sum.saturating_add(service.balance)) as f64

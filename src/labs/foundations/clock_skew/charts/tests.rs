@@ -30,7 +30,7 @@ fn a_backward_step_repeats_a_tick() {
     assert_eq!(tick_times([(0, 0), (150, 0), (150, -100), (250, -100)]), [0, 100, 200]);
 }
 
-/// The drills ask which of these timestamps is the highest.
+/// The flashcards ask which of these timestamps is the highest.
 #[test]
 fn a_burst_of_writes_shows_every_timestamp_on_a_phone() {
     let network = "machines=3;drift=0ppm;delay=400ms;jitter=0pct;follow-ups=0pct;do=";
