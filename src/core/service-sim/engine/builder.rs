@@ -53,7 +53,7 @@ pub(super) fn build(
     }
 
     let Builder { mut cx, topology, .. } = builder;
-    cx.meters = vec![Meter::default(); topology.slots()];
+    cx.meters = vec![Meter::new(workload.latency_target); topology.slots()];
     cx.report.topology = Arc::new(topology);
     Ok((cx, components))
 }

@@ -46,10 +46,15 @@ pub(super) struct Meter {
     pub busy: Level,
     latency: Recorder,
     failure_latency: Recorder,
+    latency_target: Option<Micros>,
     stats: Stats,
 }
 
 impl Meter {
+    pub fn new(latency_target: Option<Micros>) -> Self {
+        Self { latency_target, ..Self::default() }
+    }
+
     /// Records the start of a request.
     #[inline]
     pub fn start(&mut self, now: Micros) {
@@ -72,6 +77,9 @@ impl Meter {
                 }
                 self.stats.succeeded += 1;
                 self.latency.record(latency);
+                if self.latency_target.is_some_and(|target| latency > target) {
+                    self.stats.late += 1;
+                }
                 if response.degraded {
                     self.count(Counter::Degraded);
                 }

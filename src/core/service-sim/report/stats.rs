@@ -158,6 +158,8 @@ pub struct Stats {
     pub started: u64,
     /// The number of requests that succeeded.
     pub succeeded: u64,
+    /// Successes that missed the workload's latency target. Unlike the histogram, it's exact.
+    pub late: u64,
     /// The latency of successes. Always show it with the failures and the requests in flight.
     pub latency: Histogram,
     /// The time that failures took.
@@ -236,6 +238,7 @@ impl Stats {
     fn combine(&mut self, other: &Self, gauges: fn(Gauge, Gauge) -> Gauge) {
         self.started += other.started;
         self.succeeded += other.succeeded;
+        self.late += other.late;
         self.latency.merge(&other.latency);
         self.failure_latency.merge(&other.failure_latency);
 

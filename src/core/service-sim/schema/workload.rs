@@ -18,6 +18,9 @@ pub struct Workload {
     /// The length of a reporting interval. The default divides the run into 120 or fewer.
     #[serde(default, with = "duration::option")]
     pub interval: Option<Micros>,
+    /// A success that takes longer than this counts as [late](crate::Stats::late).
+    #[serde(default, with = "duration::option", skip_serializing_if = "is_default")]
+    pub latency_target: Option<Micros>,
     /// Independent sources of requests.
     pub traffic: Vec<Traffic>,
 }
@@ -25,7 +28,7 @@ pub struct Workload {
 impl Workload {
     /// Creates a workload with the default reporting interval.
     pub fn new(duration: Micros, traffic: Vec<Traffic>) -> Self {
-        Self { duration, interval: None, traffic }
+        Self { duration, interval: None, latency_target: None, traffic }
     }
 }
 

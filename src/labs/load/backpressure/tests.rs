@@ -1,6 +1,6 @@
 //! The runs in the retries chapter.
 
-use super::world::CRITICAL;
+use super::world::{CRITICAL, LATENCY_TARGET, ORDINARY, served_in_time};
 use super::{Backpressure, Metric};
 
 hb_test_support::lab_helpers!(Backpressure);
@@ -41,4 +41,14 @@ fn priority_shedding_spares_critical_requests() {
 fn codel_keeps_an_unbounded_queue_short() {
     assert!(metric("scenario=codel", Metric::P99) < 600);
     assert!(metric("scenario=codel", Metric::InTime) > 75);
+}
+
+#[test]
+fn a_response_that_takes_exactly_a_second_is_in_time() {
+    // Each of five workers takes 1 s, and with one credit, nothing waits.
+    let history = simulate("capacity=5;workers=5;work=constant;credits=1;length=10s");
+    let totals = history.last().recording().report.total(ORDINARY);
+
+    assert_eq!(totals.latency.max(), Some(LATENCY_TARGET));
+    assert_eq!(served_in_time(&totals), totals.succeeded);
 }

@@ -107,6 +107,7 @@ impl ServiceLab for Params {
         };
         let workload = Workload {
             interval: Some(Micros(self.length.0 / INTERVALS)),
+            latency_target: Some(LATENCY_TARGET),
             ..Workload::new(self.length, self.traffic())
         };
         let caption = self.credits.map(|credits| (PRODUCER, format!("credits: {credits}")));
@@ -159,8 +160,7 @@ impl ServiceLab for Params {
 
 /// Counts the responses that met the latency target.
 pub(super) fn served_in_time(stats: &Stats) -> u64 {
-    let fast = stats.latency.buckets().take_while(|&(_, high, _)| high <= LATENCY_TARGET);
-    fast.map(|(.., count)| count).sum()
+    stats.succeeded - stats.late
 }
 
 /// Counts the requests that the queue turned away, as opposed to those that a crash failed.

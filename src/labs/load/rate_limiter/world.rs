@@ -80,6 +80,7 @@ impl RateLimiter {
             // Leaves one window for the latest start, and one for the leaky bucket to drain.
             duration: length.plus(WINDOW).plus(WINDOW),
             interval: Some(STATS_INTERVAL),
+            latency_target: None,
             traffic: vec![Traffic {
                 start,
                 stop: Some(start.plus(length)),

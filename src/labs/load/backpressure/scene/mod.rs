@@ -67,8 +67,8 @@ pub fn stats(history: &History<Backpressure>, at: Micros) -> Vec<Stat> {
         Stat::new(label, format::number(count as f64), if count > 0 { tone } else { Tone::Ink })
     };
     let mut stats = vec![
-        stat("Served under 1 s", in_time, Tone::Green),
-        stat("Served late", totals.succeeded.saturating_sub(in_time), Tone::Red),
+        stat("Served within 1 s", in_time, Tone::Green),
+        stat("Served late", totals.late, Tone::Red),
         stat(&capitalize(wording::failure(&totals)), totals.failed(), Tone::Red),
     ];
 
@@ -307,9 +307,8 @@ impl Painter<'_> {
     }
 }
 
-/// Agrees with [`served_in_time`], whose histogram counts a response right on the target as late.
 fn is_late(latency: Micros) -> bool {
-    latency >= LATENCY_TARGET
+    latency > LATENCY_TARGET
 }
 
 fn latency_tone(latency: Micros) -> Tone {
