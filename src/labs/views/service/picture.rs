@@ -10,6 +10,8 @@ use crate::chart::{Axis, Chart, ROW_HEIGHT, round_up};
 /// The most steps that a y axis takes to reach the peak. With few, it seldom changes in a drag.
 const AXIS_STEPS: u8 = 3;
 const GAP: f64 = 6.0;
+/// The room left of a plot, which fits a label such as “150,000/s.”
+const LEFT_MARGIN: f64 = 72.0;
 /// The length of the sample of a line in a header.
 const SAMPLE_WIDTH: f64 = 16.0;
 /// The height of the time axis, with its labels and its title.
@@ -38,6 +40,7 @@ pub(super) fn draw(
         let key = &panel.heading;
         let area = panel.add_header(&mut scene, stack.row(index, panels.len()));
         let mut chart = Chart::new(area, time_axis(recording), panel.value_axis());
+        chart.plot.left = LEFT_MARGIN;
         chart.plot.bottom = area.bottom - ROW_HEIGHT / 2.0;
 
         chart.add_y_axis(&mut scene, key);
