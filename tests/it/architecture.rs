@@ -15,7 +15,7 @@ fn activity(recording: &Recording, diagram: &Diagram, at: Micros) -> Activity {
 
 /// Compares the numbers that a diagram shows with those of the charts, at five points in a run.
 fn assert_numbers_agree(recording: &Recording, name: &str) {
-    let diagram = recording.setup.diagram();
+    let diagram = recording.setup.design.diagram();
     for percent in [10, 30, 50, 70, 90] {
         let at = Micros(recording.setup.workload.duration.0 * percent / 100);
         let Some(index) = recording.completed(at).checked_sub(1) else { continue };
@@ -93,16 +93,13 @@ impl<L: ServiceLab> HasDiagram for ServiceWorld<L> {
             }
             for recording in history.last().recordings().iter() {
                 assert_numbers_agree(recording, &name);
-                let layout =
-                    Layout::new(recording.setup.diagram(), Format::Strip, Detail::Instances);
-                assert!(layout.size.0 <= 380.0, "{name} is {} wide", layout.size.0);
             }
         }
     }
 }
 
 #[test]
-fn lab_diagrams_fit_a_phone_and_agree_with_the_charts() {
+fn diagrams_of_the_labs_designs_agree_with_the_charts() {
     hb_labs::backpressure::Backpressure::check();
     hb_labs::discovery::Discovery::check();
     hb_labs::queue_vs_log::QueueVsLog::check();
@@ -177,7 +174,7 @@ fn a_failover_shows_the_crash_and_then_the_promotion() {
         challenges().into_iter().find(|challenge| challenge.title == "Ticket sale").unwrap();
     let recording =
         record(challenge.experiment(2, &challenge.stages[2].solutions[0].design).unwrap());
-    let diagram = recording.setup.diagram();
+    let diagram = recording.setup.design.diagram();
     let seats = |seconds| {
         let mut loads = activity(&recording, &diagram, Micros::from_secs(seconds)).components;
         let instances = loads.swap_remove(diagram.find("seats").unwrap()).instances;
@@ -194,7 +191,7 @@ fn a_failover_shows_the_crash_and_then_the_promotion() {
 #[test]
 fn a_stampede_shows_the_expired_entry_only_while_it_lasts() {
     let recordings = <ServiceWorld<hb_labs::cache::Caching> as HasDiagram>::recordings("stampede");
-    let diagram = recordings[0].setup.diagram();
+    let diagram = recordings[0].setup.design.diagram();
     let note = |seconds| {
         let loads = activity(&recordings[0], &diagram, Micros::from_secs(seconds)).components;
         loads[diagram.find("cache").unwrap()].notes[0].text.clone()

@@ -2,7 +2,6 @@
 
 use std::ops::Range;
 
-use hb_diagram::Diagram;
 use hb_service_sim::{
     Design, Event, Experiment, Fault, Halt, Node, Report, RequestId, Sampling, Scope, Simulation,
     Stats, Trace, Workload,
@@ -35,28 +34,9 @@ pub struct Setup {
     pub sampling: Sampling,
     /// Whether to compute [`Recording::drained`].
     pub drain: bool,
-    /// A few words to show under a component's name, as pairs of name and caption.
-    pub captions: Vec<(&'static str, String)>,
 }
 
 impl Setup {
-    /// Returns the design's diagram, with the captions as its notes.
-    pub fn diagram(&self) -> Diagram {
-        let mut diagram = self.design.diagram();
-        for (name, caption) in &self.captions {
-            if let Some(index) = diagram.find(name) {
-                diagram.components[index].note.clone_from(caption);
-            }
-        }
-
-        // A lab has room for the policies that it's about, but not for verbs as well.
-        for connection in &mut diagram.connections {
-            let (_verbs, policies) = connection.label.split_once('\n').unwrap_or_default();
-            connection.label = policies.to_owned();
-        }
-        diagram
-    }
-
     /// Returns the part that a design file holds.
     pub fn experiment(&self) -> Experiment {
         Experiment {

@@ -110,13 +110,11 @@ impl ServiceLab for Params {
             latency_target: Some(LATENCY_TARGET),
             ..Workload::new(self.length, self.traffic())
         };
-        let caption = self.credits.map(|credits| (PRODUCER, format!("credits: {credits}")));
 
         vec![Setup {
             design,
             workload,
             sampling: scene::sampling(self.total_rate(), self.length),
-            captions: Vec::from_iter(caption),
             ..Setup::default()
         }]
     }

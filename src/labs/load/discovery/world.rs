@@ -212,7 +212,6 @@ impl ServiceLab for Params {
             },
             faults: self.faults(),
             sampling: Sampling::First(u64::from(RATE) * seconds_for(1)),
-            captions: vec![(SHOP, format!("{} refresh", self.refresh))],
             ..Setup::default()
         }]
     }

@@ -60,7 +60,6 @@ impl LoadBalancer {
             faults: self.faults(),
             sampling: scene::sampling(rate, length),
             drain: true,
-            ..Setup::default()
         }
     }
 

@@ -7,7 +7,7 @@ use hb_service_sim::{
 use hb_sim::{Config, Micros};
 
 use super::params::{self, FailureMode};
-use hb_service_lab::{Setup, format};
+use hb_service_lab::Setup;
 
 pub const CLIENTS: &str = "clients";
 /// The optional layers between the clients and the inventory service.
@@ -47,9 +47,6 @@ pub fn overload(config: &Config) -> Setup {
         call = Call { retry, ..Call::to(name) };
     }
 
-    let instance_capacity = f64::from(config.get(params::CAPACITY)) / f64::from(INSTANCES);
-    let captions = vec![(INVENTORY, format!("Max {}/s each", format::number(instance_capacity)))];
-
     Setup {
         design: Design {
             clients: vec![Client::new(CLIENTS, vec![Step::Call(call)])],
@@ -58,7 +55,6 @@ pub fn overload(config: &Config) -> Setup {
         },
         workload: workload(config),
         faults: faults(config),
-        captions,
         ..Setup::default()
     }
 }
@@ -95,11 +91,6 @@ pub fn contention(config: &Config) -> Setup {
             ..Design::default()
         },
         workload: Workload { traffic: vec![traffic], ..workload(config) },
-        captions: vec![
-            (CLIENTS, format!("{writers} writers")),
-            (INVENTORY, "Read, write".to_owned()),
-            (DATABASE, "One row".to_owned()),
-        ],
         ..Setup::default()
     }
 }
