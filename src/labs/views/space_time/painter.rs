@@ -25,6 +25,8 @@ const MAX_LABEL_ROWS: u8 = 3;
 const MAX_DETAILED_ARROWS: usize = 100;
 /// With more labeled events than this in view, only actions keep their labels.
 const MAX_LABELS: usize = 80;
+/// Equal messages that arrive within this distance along the axis share a label, as in a broadcast.
+const REPEAT_DISTANCE: f64 = 30.0;
 const ARROW_WIDTH: f64 = 1.3;
 const HAIRLINE_WIDTH: f64 = 0.5;
 const HEAD_LENGTH: f64 = 7.0;
@@ -266,9 +268,13 @@ impl Painter<'_> {
         let window = self.start..=self.end;
         let in_window = labeled.filter(|event| window.contains(&event.start.at)).count();
 
+        let mut placed: Vec<&Event> = Vec::new();
         for (index, event) in self.diagram.events.iter().enumerate() {
             let is_receipt = event.marker == Marker::Receipt;
             if !self.is_shown(event.start.at) || (is_receipt && in_window > MAX_LABELS) {
+                continue;
+            }
+            if is_receipt && placed.iter().any(|earlier| self.repeats(event, earlier)) {
                 continue;
             }
             let Some(text) = truncate(&event.label, max_width) else { continue };
@@ -281,8 +287,14 @@ impl Painter<'_> {
             });
             if let Some((_, label)) = best {
                 scene.add(self.key("event", index), label.with_halo());
+                placed.push(event);
             }
         }
+    }
+
+    fn repeats(&self, event: &Event, earlier: &Event) -> bool {
+        event.label == earlier.label
+            && self.x(event.start.at) - self.x(earlier.start.at) < REPEAT_DISTANCE
     }
 
     /// Returns where an event's label can go, each with a rank. The lowest is the best.

@@ -70,3 +70,16 @@ fn nothing_after_the_playhead_is_drawn() {
     assert_eq!(draw(&short, ms(5)), draw(&long, ms(5)));
     assert_ne!(draw(&short, ms(505)), draw(&long, ms(505)));
 }
+
+#[test]
+fn equal_messages_that_arrive_together_share_a_label() {
+    for (interval_ms, expected) in [(0, 1), (20, 3)] {
+        let mut diagram = relay(3, 3, interval_ms);
+        for event in &mut diagram.events {
+            event.label = "vote".to_owned();
+        }
+
+        let parts = diagram.draw(diagram.end, Zoom::Messages, Canvas::Wide).into_elements();
+        assert_eq!(parts.filter(|(key, _)| key.contains("event")).count(), expected);
+    }
+}
