@@ -200,13 +200,19 @@ impl<P: Protocol> Cluster<P> {
         let copy = Envelope {
             id: self.next_id(),
             is_duplicate: true,
-            lost: None,
+            lost: message.envelope.lost.filter(|reason| *reason == DropReason::Partition),
             ..(*message.envelope).clone()
         };
         let kind = EventKind::Duplicated(message.envelope.id, copy.id);
 
-        let remaining = message.at.minus(self.now());
-        let copy_at = message.at.plus(Micros(remaining.0 / 4)).next();
+        // A lost message disappears halfway, so a copy that survives has as far to go again.
+        let arrival = if copy.lost == message.envelope.lost {
+            message.at
+        } else {
+            message.at.plus(message.at.minus(copy.sent))
+        };
+        let remaining = arrival.minus(self.now());
+        let copy_at = arrival.plus(Micros(remaining.0 / 4)).next();
         let class = message.class;
         self.put_back(message);
         self.schedule(copy_at, Scheduled::Message(Arc::new(copy)), class);
@@ -327,5 +333,23 @@ impl<P: Protocol> Cluster<P> {
             self.reschedule(at.plus(held_for), scheduled, class);
         }
         EventKind::Released
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::protocol::sample::{Greeting, LAB};
+    use crate::protocol::{Cluster, EventKind};
+    use crate::{History, link};
+
+    #[test]
+    fn a_copy_of_a_blocked_message_is_blocked_too() {
+        let text = "do=1ms:partition:n1,5ms:greet:n1,5100us:duplicate:m1,5200us:heal";
+        let run = link::decode_strict(&LAB, text).unwrap();
+        let history = History::<Cluster<Greeting>>::simulate(&run);
+
+        let kinds = || history.entries().iter().map(|entry| &entry.event.kind);
+        assert!(kinds().any(|kind| matches!(kind, EventKind::Duplicated(..))));
+        assert!(!kinds().any(|kind| matches!(kind, EventKind::Received(_))));
     }
 }
