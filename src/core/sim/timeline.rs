@@ -1,7 +1,8 @@
 //! The moments of a run that its timeline marks.
 
 use crate::action_text::describe_action;
-use crate::prose::as_sentence;
+use crate::prose::{as_sentence, capitalize};
+use crate::protocol::faults;
 use crate::{Action, ActionTarget, DynHistory, Importance, Micros, Run};
 
 /// How long after its requested time an action can run, because no two events share a timestamp.
@@ -40,6 +41,8 @@ pub fn marks(run: &Run, history: &dyn DynHistory) -> Vec<Mark> {
     };
     let event_mark = |index, kind| {
         let sentence = as_sentence(&history.describe(index)?);
+        // `as_sentence` leaves one letter alone, since it can be a variable.
+        let sentence = if sentence.starts_with("a ") { capitalize(&sentence) } else { sentence };
         Some(Mark { at: history.event_time(index)?, kind, label: None, sentence })
     };
 
@@ -47,7 +50,9 @@ pub fn marks(run: &Run, history: &dyn DynHistory) -> Vec<Mark> {
     let mut marks =
         Vec::from_iter(faults.filter_map(|index| event_mark(index, MarkKind::Intervention)));
     for actions in run.actions.chunk_by(|first, second| second.at <= first.at.plus(ACTION_SLACK)) {
-        add_actions(&mut marks, run, actions);
+        if !is_futile_fault(history, actions) {
+            add_actions(&mut marks, run, actions);
+        }
     }
 
     let milestones = Vec::from_iter(events(&[Importance::Milestone, Importance::Setback]));
@@ -66,6 +71,19 @@ pub fn marks(run: &Run, history: &dyn DynHistory) -> Vec<Mark> {
 
     marks.sort_by_key(|mark| mark.at);
     marks
+}
+
+/// Returns whether the actions are one fault that changes nothing, such as a restart of a running
+/// node after another action was undone.
+fn is_futile_fault(history: &dyn DynHistory, actions: &[Action]) -> bool {
+    let [action] = actions else { return false };
+    let first = history.count_until(action.at.minus(Micros(1)));
+    let mut events = first..history.count_until(action.at.plus(ACTION_SLACK));
+
+    faults::is_fault(action.kind)
+        && action.at > Micros::ZERO
+        && events.all(|index| history.importance(index) != Importance::Fault)
+        && history.can_apply(action.at.minus(Micros(1)), actions) == [false]
 }
 
 /// Marks actions that happen at about the same time, unless each has a fault's mark already.
@@ -112,6 +130,16 @@ mod tests {
         let times = Vec::from_iter(marks.iter().map(|mark| mark.at));
         assert_eq!(times, [5, 7, 9].map(Micros::from_millis));
         assert!(marks[0].label.as_ref().unwrap().starts_with("Crash"));
+    }
+
+    #[test]
+    fn a_fault_without_an_effect_is_not_listed() {
+        let run = link::decode_strict(&LAB, "do=5ms:restart:n2,7ms:partition:n1").unwrap();
+        let mut marks = marks(&run, (LAB.engine.history)(&run).as_ref());
+        marks.retain(|mark| mark.kind == MarkKind::Intervention);
+
+        assert_eq!(marks.len(), 1);
+        assert!(marks[0].sentence.starts_with(char::is_uppercase));
     }
 
     #[test]
