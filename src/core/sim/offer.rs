@@ -37,6 +37,8 @@ pub enum Effect {
     },
     /// Plays this run from its start instead, for what a model only has as a setting.
     Rerun(Box<Run>),
+    /// Plays on from the playhead in this run, which has several more actions there.
+    Continue(Box<Run>),
     /// Shows this run instead, paused at its cursor, for an edit whose result is immediate.
     Show(Box<Run>),
     /// Shows a sentence that says why it can't be done now.
@@ -82,7 +84,7 @@ impl Offer {
     pub const fn action(&self, at: Micros) -> Option<Action> {
         match self.effect {
             Effect::Act { on, amount } => Some(Action { at, kind: self.id, on, amount }),
-            Effect::Rerun(_) | Effect::Show(_) | Effect::Refuse(_) => None,
+            Effect::Rerun(_) | Effect::Continue(_) | Effect::Show(_) | Effect::Refuse(_) => None,
         }
     }
 }

@@ -25,7 +25,9 @@ pub fn accept(run: &Run, selection: ActionTarget, label: &str) -> Run {
     assert_eq!(offers.len(), 1, "“{label}” isn't available in {:?}", labels(run, selection));
 
     let mut changed = match &offers[0].effect {
-        Effect::Rerun(other) | Effect::Show(other) => other.as_ref().clone(),
+        Effect::Rerun(other) | Effect::Continue(other) | Effect::Show(other) => {
+            other.as_ref().clone()
+        }
         Effect::Act { .. } | Effect::Refuse(_) => run.clone(),
     };
     if let Some(action) = offers[0].action(at.next()) {

@@ -90,7 +90,7 @@ fn repair(service: &Service) -> Offer {
     Offer::act(&REPAIR, ActionTarget::Node(service_node(service.step)))
 }
 
-/// Shows the result of both of an operator's steps, if a service's compensation is out of retries.
+/// Takes both of an operator's steps, if a service's compensation is out of retries.
 fn repair_and_retry(world: &Cluster<Saga>, run: &Run, service: &Service) -> Option<Offer> {
     let repair = repair(service);
     if !is_failing_to_undo(world, service) || !has_effect(world, &repair) {
@@ -101,7 +101,8 @@ fn repair_and_retry(world: &Cluster<Saga>, run: &Run, service: &Service) -> Opti
     let actions = [repair.action(at)?, manual_retry(world)?.action(at.next())?];
     let mut rescued = Run { cursor: Micros::END, ..run.clone() };
     let has_room = actions.into_iter().all(|action| rescued.add_action(action));
-    has_room.then(|| Offer::show(REDRIVE.id, REPAIR_AND_RETRY, rescued))
+    let effect = offer::Effect::Continue(Box::new(rescued));
+    has_room.then(|| Offer { id: REDRIVE.id, label: REPAIR_AND_RETRY.to_owned(), effect })
 }
 
 /// Returns the ways to get a service working again. `undo` is what its compensation is called.

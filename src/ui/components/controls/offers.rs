@@ -28,6 +28,11 @@ impl Playback {
                     return;
                 }
             }
+            OfferEffect::Continue(run) => {
+                // A cursor that is pinned to the end would follow it.
+                self.seek(self.at_untracked());
+                self.edit(run.as_ref().clone(), false);
+            }
             OfferEffect::Show(run) => {
                 self.playing.set(false);
                 self.edit(run.as_ref().clone(), false);
