@@ -23,8 +23,6 @@ const NOTE_LINES: usize = 4;
 const LABEL_LINES: usize = 5;
 /// The space between a component's instances and the box around them.
 pub(crate) const PADDING: f64 = 4.0;
-/// The width of a client's text in a strip. A client needs less room than other components.
-const STRIP_CLIENT_WIDTH: f64 = 70.0;
 /// The width to reserve for a run's notes under a component.
 const COMPONENT_NOTE_WIDTH: f64 = 96.0;
 /// The width to reserve for a run's notes on a connection.
@@ -43,8 +41,6 @@ pub enum Format {
     Wide(f64),
     /// Top to bottom, for a phone.
     Tall,
-    /// Left to right on a phone, without the labels that don't fit.
-    Strip,
 }
 
 /// What a diagram leaves room for, so that nothing moves during a run.
@@ -54,8 +50,6 @@ pub enum Detail {
     Plain,
     /// An [`Activity`](crate::Activity).
     Live,
-    /// An activity, and instances that are large enough to tap.
-    Instances,
 }
 
 /// How much of a page of text a diagram needs, from left to right, for its labels to be legible.
@@ -190,27 +184,11 @@ impl Limits {
         let scale = if detail != Detail::Plain && depth <= 4 { 1.35 } else { 1.0 };
 
         match format {
-            Format::Wide(_) if detail == Detail::Instances => {
-                Self { text: 116.0, instances: 640.0 / depth as f64, label: 96.0, scale }
-            }
             Format::Wide(_) if detail == Detail::Live && depth > 5 => {
                 Self { text: 82.0, instances: 82.0, label: 70.0, scale }
             }
             Format::Wide(_) => Self { text: 104.0, instances: 128.0 * scale, label: 84.0, scale },
             Format::Tall => Self { text: 112.0, instances: 120.0, label: 96.0, scale: 1.0 },
-            Format::Strip => {
-                let label = match depth {
-                    0..=2 => 76.0,
-                    3 => 48.0,
-                    _ => 0.0,
-                };
-
-                // The first component is a client, and the others share the rest of the width.
-                let others = depth.saturating_sub(1).max(1) as f64;
-                let share = (NARROW - 2.0 * MARGIN - STRIP_CLIENT_WIDTH) / others;
-                let width = (share - label - 10.0).max(40.0);
-                Self { text: width, instances: width, label, scale: 1.0 }
-            }
         }
     }
 }
@@ -228,10 +206,7 @@ impl Node {
         let sides = 2.0 * padding + balancer_width;
         let grid = instance_grid(component, format, detail, limits.scale, limits.instances - sides);
 
-        let text_limit = match (format, component.kind) {
-            (Format::Strip, Kind::Client) => STRIP_CLIENT_WIDTH,
-            _ => limits.text,
-        };
+        let text_limit = limits.text;
         let mut title = text::wrap(component.title(), text_limit);
         title.truncate(TITLE_LINES);
         let note_text = component.note_and_price();
@@ -253,7 +228,7 @@ impl Node {
         let text_height = (title.len() + note_lines) as f64 * LINE;
 
         let (grid_width, grid_height) = grid.size();
-        let clearance = if format == Format::Strip { 0.0 } else { 6.0 };
+        let clearance = 6.0;
         Self {
             center: (0.0, 0.0),
             grid,
@@ -326,14 +301,10 @@ fn instance_grid(
     scale: f64,
     width: f64,
 ) -> Grid {
-    let min_pitch = if detail == Detail::Instances { 27.0 } else { 19.0 };
-    let pile_rows = match (detail, format) {
-        (Detail::Plain, _) => 0,
-        (Detail::Instances, Format::Wide(_)) => 6,
-        (Detail::Instances | Detail::Live, _) => 3,
-    };
+    const MIN_PITCH: f64 = 19.0;
+    let pile_rows = if detail == Detail::Live { 3 } else { 0 };
 
-    let grid = Grid::new(component, scale, width.max(24.0), min_pitch, pile_rows);
+    let grid = Grid::new(component, scale, width.max(24.0), MIN_PITCH, pile_rows);
     if format == Format::Tall {
         grid.with_primary_in_middle()
     } else {
@@ -354,11 +325,8 @@ impl Edge {
         label.truncate(LABEL_LINES);
 
         let note_lines = match (detail, format) {
-            // A long strip has no room for text on its connections.
-            _ if limit == 0.0 => 0,
             (Detail::Plain, _) => 0,
             (_, Format::Tall) => 1,
-            (Detail::Instances, Format::Wide(_)) | (_, Format::Strip) => 3,
             (_, Format::Wide(_)) => 2,
         };
         let min_width = if note_lines > 0 { limit.min(CONNECTION_NOTE_WIDTH) } else { 0.0 };
@@ -583,7 +551,6 @@ fn rank_spans(graph: &Graph, format: Format) -> Vec<Span> {
     let gap = match format {
         Format::Wide(width) => gap_to_fill(width).clamp(12.0, 80.0),
         Format::Tall => 12.0,
-        Format::Strip => gap_to_fill(NARROW).max(3.0),
     };
 
     let mut end = MARGIN - gap;
