@@ -39,7 +39,7 @@ fn build_reports_every_invalid_challenge() {
         ("My File", TICKET_SALE),
         ("typo", "order = 1\ntitel = 'x'"),
     ]);
-    let errors = hb_prerender::build(&files).unwrap_err();
+    let errors = hb_prerender::build(&files).unwrap_err().to_string();
     for expected in [
         "`sandbox` is reserved",
         "`My File` is not a valid file name",
@@ -56,7 +56,7 @@ fn build_rejects_a_simulation_that_the_text_does_not_show() {
     let mut files = content_with(&[]);
     let file = files.0.get_mut("worked-design-simulations/ticket-sale.toml").unwrap();
     *file = str::from_utf8(file).unwrap().replace("id = \"race\"", "id = \"chase\"").into();
-    let errors = hb_prerender::build(&files).unwrap_err();
+    let errors = hb_prerender::build(&files).unwrap_err().to_string();
     assert!(
         errors.contains("worked-design-simulations/ticket-sale.toml") && errors.contains("chase"),
         "{errors}"

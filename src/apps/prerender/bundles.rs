@@ -4,6 +4,7 @@
 use std::fs;
 use std::path::Path;
 
+use anyhow::{Context as _, Result, anyhow};
 use hb_components::site::lab_loader::{FAILED_EVENT, WASM_FETCH_PROPERTY};
 
 use crate::chunks::{self, ChunkConfig};
@@ -61,7 +62,7 @@ pub struct Script {
 ///
 /// # Errors
 /// Returns an error if a file is missing or can't be written.
-pub fn fingerprint(dir: &Path, bundle: Bundle) -> Result<Script, String> {
+pub fn fingerprint(dir: &Path, bundle: Bundle) -> Result<Script> {
     let build_dir = &dir.join(format!("{}.parts", bundle.name));
     // The build output: the JS glue and the WebAssembly file.
     let glue_file = build_dir.join(format!("{}.js", bundle.name));
@@ -82,7 +83,7 @@ pub fn fingerprint(dir: &Path, bundle: Bundle) -> Result<Script, String> {
     rename(&wasm_file, &dir.join(format!("{name}.wasm")))?;
 
     fs::remove_dir_all(build_dir)
-        .map_err(|error| format!("{} could not be removed: {error}", build_dir.display()))?;
+        .with_context(|| format!("{} could not be removed", build_dir.display()))?;
     Ok(Script { integrity: digest::sha256(script.as_bytes()), wasm_integrity: wasm_hash, file })
 }
 
@@ -104,9 +105,9 @@ fn start_script(glue: &str, name: &str, wasm_hash: &str, bundle: Bundle) -> Stri
 ///
 /// # Errors
 /// Returns an error if the file can't be read.
-pub fn read(file: &Path) -> Result<Vec<u8>, String> {
+pub fn read(file: &Path) -> Result<Vec<u8>> {
     fs::read(file).map_err(|error| {
-        format!("{} could not be read ({error}); xtask generates it", file.display())
+        anyhow!("{} could not be read ({error}); xtask generates it", file.display())
     })
 }
 
@@ -114,24 +115,21 @@ pub fn read(file: &Path) -> Result<Vec<u8>, String> {
 ///
 /// # Errors
 /// Returns an error if the file can't be read or isn't UTF-8.
-pub fn read_text(file: &Path) -> Result<String, String> {
-    String::from_utf8(read(file)?)
-        .map_err(|error| format!("{} is not valid UTF-8: {error}", file.display()))
+pub fn read_text(file: &Path) -> Result<String> {
+    String::from_utf8(read(file)?).with_context(|| format!("{} is not valid UTF-8", file.display()))
 }
 
-fn write(file: &Path, bytes: &[u8]) -> Result<(), String> {
-    fs::write(file, bytes)
-        .map_err(|error| format!("{} could not be written: {error}", file.display()))
+fn write(file: &Path, bytes: &[u8]) -> Result<()> {
+    fs::write(file, bytes).with_context(|| format!("{} could not be written", file.display()))
 }
 
 /// Moves a file.
 ///
 /// # Errors
 /// Returns an error that names both paths if the file can't be moved.
-pub fn rename(from: &Path, to: &Path) -> Result<(), String> {
-    fs::rename(from, to).map_err(|error| {
-        format!("{} could not be renamed to {}: {error}", from.display(), to.display())
-    })
+pub fn rename(from: &Path, to: &Path) -> Result<()> {
+    fs::rename(from, to)
+        .with_context(|| format!("{} could not be renamed to {}", from.display(), to.display()))
 }
 
 #[cfg(test)]
@@ -178,7 +176,7 @@ mod tests {
 
     #[test]
     fn reports_missing_bundle() {
-        let error = fingerprint(Path::new("no/such/folder"), SEARCH).unwrap_err();
+        let error = fingerprint(Path::new("no/such/folder"), SEARCH).unwrap_err().to_string();
         assert!(
             error.starts_with("no/such/folder/search.parts/search.js could not be read"),
             "{error}"

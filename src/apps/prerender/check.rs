@@ -2,6 +2,7 @@
 
 #![expect(clippy::print_stdout, reason = "the table is this command's output")]
 
+use anyhow::Result;
 use hb_book::{Book, Chapter, Markup, Segment, WorkedDesign};
 
 use crate::labs::RenderCache;
@@ -10,7 +11,7 @@ use crate::labs::RenderCache;
 ///
 /// # Errors
 /// Returns every problem in the content, one per line.
-pub fn check() -> Result<(), String> {
+pub fn check() -> Result<()> {
     let mut book = crate::build(&crate::read_content()?)?;
     RenderCache::default().render_labs(&mut book)?;
 

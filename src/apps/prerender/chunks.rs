@@ -9,6 +9,7 @@
 
 use std::path::Path;
 
+use anyhow::{Context as _, Result, bail};
 use hb_components::site::lab_loader::{
     EDITOR, EXERCISE, FIGURE_ATTR, LAB_ATTR, LESSON_ATTR, STANDALONE_ATTR, WANTED_ATTR,
 };
@@ -112,12 +113,12 @@ pub fn link(
     from: &Path,
     to: &Path,
     glue: &str,
-) -> Result<String, String> {
+) -> Result<String> {
     if glue.contains(LOADER) {
         return merge_modules(glue, &fingerprint_chunks(bundle, config, from, to)?);
     }
     if from.join(LOADER).exists() {
-        return Err(format!("the {bundle} bundle is split, but its glue doesn’t import {LOADER}"));
+        bail!("the {bundle} bundle is split, but its glue doesn’t import {LOADER}");
     }
 
     // Trunk's build of the page bundle has no chunks.
@@ -125,12 +126,7 @@ pub fn link(
 }
 
 /// Gives the chunks content-hashed names, and returns a loader that fetches them by those names.
-fn fingerprint_chunks(
-    bundle: &str,
-    config: ChunkConfig,
-    from: &Path,
-    to: &Path,
-) -> Result<String, String> {
+fn fingerprint_chunks(bundle: &str, config: ChunkConfig, from: &Path, to: &Path) -> Result<String> {
     let source = read_text(&from.join(LOADER))?;
     check_loader(&source)?;
     // `fetchChunk` resolves to verified bytes instead of a response.
@@ -144,7 +140,7 @@ fn fingerprint_chunks(
     while let Some((before, call)) = rest.split_once(FETCH_PREFIX) {
         let (stem, after) = call
             .split_once(FETCH_SUFFIX)
-            .ok_or_else(|| format!("{LOADER} fetches a chunk in an unrecognized way"))?;
+            .with_context(|| format!("{LOADER} fetches a chunk in an unrecognized way"))?;
 
         let chunk = if stem.starts_with(SHARED_PREFIX) {
             // The tool's own numbers change whenever a lab is added.
@@ -155,7 +151,7 @@ fn fingerprint_chunks(
         } else if stem.starts_with(SPLIT_PREFIX) {
             stem.trim_start_matches(SPLIT_PREFIX).replace('_', "-")
         } else {
-            return Err(format!("{LOADER} fetches an unrecognized kind of chunk: {stem}"));
+            bail!("{LOADER} fetches an unrecognized kind of chunk: {stem}");
         };
 
         let old_path = from.join(format!("{stem}.wasm"));
@@ -173,23 +169,23 @@ fn fingerprint_chunks(
 }
 
 /// Checks that the loader fetches and instantiates every chunk with the calls that get rewritten.
-fn check_loader(source: &str) -> Result<(), String> {
+fn check_loader(source: &str) -> Result<()> {
     let fetches = source.matches(FETCH_PREFIX).count();
     if fetches == 0 || fetches != source.matches("fetch(").count() {
-        return Err(format!("{LOADER} fetches a chunk in an unrecognized way"));
+        bail!("{LOADER} fetches a chunk in an unrecognized way");
     }
     if fetches != source.matches(INSTANTIATE_CALL).count() {
-        return Err(format!("{LOADER} instantiates a chunk in an unrecognized way"));
+        bail!("{LOADER} instantiates a chunk in an unrecognized way");
     }
     Ok(())
 }
 
 /// Returns the chunks that need a shared chunk. They are listed in the last comment of `before`,
 /// the code between the previous `fetch` call and the shared chunk's.
-fn shared_chunk_users(before: &str) -> Result<Vec<String>, String> {
+fn shared_chunk_users(before: &str) -> Result<Vec<String>> {
     let missing = || format!("{LOADER} doesn’t list the users of a shared chunk");
-    let (_, comment) = before.rsplit_once("/* ").ok_or_else(missing)?;
-    let (users, _) = comment.split_once(" */").ok_or_else(missing)?;
+    let (_, comment) = before.rsplit_once("/* ").with_context(missing)?;
+    let (users, _) = comment.split_once(" */").with_context(missing)?;
     Ok(users.split(", ").map(|user| user.replace('_', "-")).collect())
 }
 
@@ -211,15 +207,15 @@ fn preamble(config: ChunkConfig, files: &str, groups: &str) -> String {
 
 /// Merges both modules into one classic script that starts the same way as those of the other
 /// bundles.
-fn merge_modules(glue: &str, loader: &str) -> Result<String, String> {
+fn merge_modules(glue: &str, loader: &str) -> Result<String> {
     let lines: Vec<String> = glue.lines().chain(loader.lines()).filter_map(classic_line).collect();
 
     if let Some(leftover) = lines.iter().find(|line| has_module_syntax(line)) {
-        return Err(format!("a split bundle’s script contains module-only syntax: {leftover}"));
+        bail!("a split bundle’s script contains module-only syntax: {leftover}");
     }
     for function in GLUE_FUNCTIONS {
         if !glue.contains(&format!("function {function}(")) {
-            return Err(format!("a split bundle’s glue doesn’t define {function}"));
+            bail!("a split bundle’s glue doesn’t define {function}");
         }
     }
 
@@ -279,7 +275,7 @@ mod tests {
         let result = link("labs", LAB_CHUNKS, &dir, &dir, glue);
 
         fs::remove_dir_all(dir).unwrap();
-        result.unwrap_err()
+        result.unwrap_err().to_string()
     }
 
     #[test]
@@ -339,7 +335,7 @@ mod tests {
 
     #[test]
     fn rejects_unexpected_module_syntax() {
-        let error = merge_modules("import a from \"b\";", "").unwrap_err();
+        let error = merge_modules("import a from \"b\";", "").unwrap_err().to_string();
         assert!(error.ends_with("import a from \"b\";"), "{error}");
     }
 }

@@ -1,6 +1,7 @@
 //! Generates a page's Content-Security-Policy. It is a `<meta>` element because static hosts can't
 //! set headers. Inline scripts and styles are allowed by hashes computed from the final page.
 
+use anyhow::{Context as _, Result};
 use hb_book::html;
 
 use crate::digest;
@@ -15,9 +16,9 @@ const CHARSET_TAG: &str = "<meta charset=\"utf-8\" />";
 ///
 /// # Errors
 /// Returns an error if the page lacks the charset tag from index.html.
-pub fn with_csp(page: &str) -> Result<String, String> {
+pub fn with_csp(page: &str) -> Result<String> {
     let (before, after) =
-        page.split_once(CHARSET_TAG).ok_or_else(|| format!("the page has no {CHARSET_TAG}"))?;
+        page.split_once(CHARSET_TAG).with_context(|| format!("the page has no {CHARSET_TAG}"))?;
     let policy = policy(page);
     Ok(format!(
         "{before}{CHARSET_TAG}\n    \

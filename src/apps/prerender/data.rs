@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use anyhow::{Context as _, Result};
 use hb_book::search::{self, Document, Kind};
 use hb_book::{Book, Contents, GlossaryEntry, Markup, Page, PageCard, cards};
 use hb_labs::catalog;
@@ -17,7 +18,7 @@ use crate::site::write_atomic;
 ///
 /// # Errors
 /// Returns an error if a file can't be serialized or written.
-pub fn write_data(book: &Book, dir: &Path) -> Result<(), String> {
+pub fn write_data(book: &Book, dir: &Path) -> Result<()> {
     for (chapter, answers) in book.chapters.iter().zip(&book.answers) {
         write_atomic(dir, &chapter.card.data, json(chapter)?)?;
         write_atomic(dir, &chapter.card.answers, json(answers)?)?;
@@ -44,9 +45,9 @@ pub fn write_data(book: &Book, dir: &Path) -> Result<(), String> {
 ///
 /// # Errors
 /// Returns an error if a file's contents can't be serialized for hashing.
-pub fn assign_file_names(book: &mut Book, mode: BuildMode) -> Result<(), String> {
-    let file_name = |name: &str, json: &dyn Fn() -> Result<String, String>| {
-        Ok::<_, String>(match mode {
+pub fn assign_file_names(book: &mut Book, mode: BuildMode) -> Result<()> {
+    let file_name = |name: &str, json: &dyn Fn() -> Result<String>| {
+        anyhow::Ok(match mode {
             BuildMode::Release => format!("data/{name}-{}.json", digest::short(json()?.as_bytes())),
             BuildMode::Dev => format!("data/{name}.json"),
         })
@@ -178,7 +179,7 @@ pub fn files_for<'a>(book: &'a Book, path: &str) -> Vec<&'a str> {
 ///
 /// # Errors
 /// Returns an error if the data can't be serialized.
-pub fn page_data(book: &Book, head: &PageMeta) -> Result<String, String> {
+pub fn page_data(book: &Book, head: &PageMeta) -> Result<String> {
     json(&PageData { contents: book.contents.skeleton(), shown: page_content(book, &head.path) })
 }
 
@@ -233,6 +234,6 @@ fn without_text(entry: &GlossaryEntry) -> GlossaryEntry {
 ///
 /// # Errors
 /// Returns an error if `value` has no JSON representation.
-pub fn json<T: Serialize>(value: &T) -> Result<String, String> {
-    serde_json::to_string(value).map_err(|error| format!("could not serialize page data: {error}"))
+pub fn json<T: Serialize>(value: &T) -> Result<String> {
+    serde_json::to_string(value).context("could not serialize page data")
 }

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::process::Command;
 use std::{fs, io};
 
+use anyhow::{Context as _, Result};
 use cargo_metadata::{DependencyKind, Metadata, MetadataCommand, Package, Target};
 
 /// A library compiled into one of the site's bundles.
@@ -28,11 +29,11 @@ pub struct Dependency {
 ///
 /// # Errors
 /// Returns an error if `cargo metadata` fails or its output can't be parsed.
-pub fn shipped() -> Result<Vec<Dependency>, String> {
+pub fn shipped() -> Result<Vec<Dependency>> {
     // Try offline first. Only packages that other platforms need might have to be downloaded.
     let metadata = metadata(&["--offline"])
         .or_else(|_| metadata(&[]))
-        .map_err(|error| format!("could not list the dependencies: {error}"))?;
+        .context("could not list the dependencies")?;
 
     let mut dependencies = runtime_packages(&metadata)?
         .into_iter()
@@ -48,9 +49,9 @@ pub fn shipped() -> Result<Vec<Dependency>, String> {
 ///
 /// # Errors
 /// Returns an error if a package's files can't be read or parsed.
-pub fn from_npm(dir: &Path) -> Result<Vec<Dependency>, String> {
-    let mut packages = read_npm_packages(dir)
-        .map_err(|error| format!("could not read the npm packages' licenses: {error}"))?;
+pub fn from_npm(dir: &Path) -> Result<Vec<Dependency>> {
+    let mut packages =
+        read_npm_packages(dir).context("could not read the npm packages' licenses")?;
     packages.sort_by(|a, b| (&a.name, &a.version).cmp(&(&b.name, &b.version)));
     packages.dedup_by(|a, b| a.name == b.name && a.version == b.version);
 
@@ -125,9 +126,9 @@ fn metadata(extra_options: &[&str]) -> cargo_metadata::Result<Metadata> {
 }
 
 /// Returns the third-party packages that are linked into the root package.
-fn runtime_packages(metadata: &Metadata) -> Result<Vec<&Package>, String> {
-    let graph = metadata.resolve.as_ref().ok_or("cargo metadata listed no dependency graph")?;
-    let root = graph.root.as_ref().ok_or("cargo metadata named no root package")?;
+fn runtime_packages(metadata: &Metadata) -> Result<Vec<&Package>> {
+    let graph = metadata.resolve.as_ref().context("cargo metadata listed no dependency graph")?;
+    let root = graph.root.as_ref().context("cargo metadata named no root package")?;
 
     let mut seen = BTreeSet::new();
     let mut stack = vec![root];
@@ -147,7 +148,7 @@ fn runtime_packages(metadata: &Metadata) -> Result<Vec<&Package>, String> {
     Ok(third_party.map(|id| &metadata[id]).collect())
 }
 
-fn read_package(package: &Package) -> Result<Dependency, String> {
+fn read_package(package: &Package) -> Result<Dependency> {
     let Package { name, version, .. } = package;
     let mut urls = package.repository.iter().chain(&package.homepage);
     let url = urls.find(|url| url.starts_with("https://") || url.starts_with("http://"));
@@ -158,7 +159,7 @@ fn read_package(package: &Package) -> Result<Dependency, String> {
         url: url.cloned().unwrap_or_else(|| format!("https://docs.rs/{name}/{version}")),
         authors: package.authors.clone(),
         license_texts: license_files(package.manifest_path.with_file_name("").as_std_path())
-            .map_err(|error| format!("could not read the license of {name}: {error}"))?,
+            .with_context(|| format!("could not read the license of {name}"))?,
     })
 }
 

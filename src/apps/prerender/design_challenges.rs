@@ -1,6 +1,7 @@
 //! Validates `content/design-challenges/`, and renders the challenges, the sandbox, and their
 //! index.
 
+use anyhow::{Context as _, Result};
 use hb_book::search::{Document, Kind};
 use hb_book::{Book, Files, METHOD_CHAPTER, Markup, Page, Problem, WorkedDesign};
 use hb_components::site::design_url::{SANDBOX, design_url};
@@ -60,11 +61,7 @@ pub fn parse(files: &Files) -> (Vec<DesignChallenge>, Vec<Problem>) {
 ///
 /// # Errors
 /// Returns an error if the sandbox's file is missing or invalid, or a design can't be serialized.
-pub fn add_pages(
-    book: &mut Book,
-    challenges: &[DesignChallenge],
-    files: &Files,
-) -> Result<(), String> {
+pub fn add_pages(book: &mut Book, challenges: &[DesignChallenge], files: &Files) -> Result<()> {
     for challenge in challenges {
         let start = Start::DesignChallenge(Box::new(challenge.clone()));
         let editor = editor_page(&challenge.id, &challenge.title, &challenge.summary, &start)?;
@@ -79,11 +76,11 @@ pub fn add_pages(
     Ok(())
 }
 
-fn add_sandbox(book: &mut Book, files: &Files) -> Result<(), String> {
+fn add_sandbox(book: &mut Book, files: &Files) -> Result<()> {
     let file =
-        files.0.get(SANDBOX_FILE).ok_or_else(|| format!("content/{SANDBOX_FILE} is missing"))?;
+        files.0.get(SANDBOX_FILE).with_context(|| format!("content/{SANDBOX_FILE} is missing"))?;
     let sandbox = link::import(&String::from_utf8_lossy(file), None)
-        .map_err(|error| format!("content/{SANDBOX_FILE}: {error}"))?;
+        .with_context(|| format!("content/{SANDBOX_FILE}"))?;
 
     let start = Start::Sandbox(Box::new(sandbox));
     book.designs.push(editor_page(SANDBOX, SANDBOX_TITLE, SANDBOX_DESCRIPTION, &start)?);
@@ -113,7 +110,7 @@ fn search_document(challenge: &DesignChallenge) -> Document {
     }
 }
 
-fn editor_page(id: &str, title: &str, description: &str, start: &Start) -> Result<Page, String> {
+fn editor_page(id: &str, title: &str, description: &str, start: &Start) -> Result<Page> {
     let start = crate::data::json(start)?;
     let html = render_to_string(&design_url(id), || mount::view(&start));
     Ok(page(id, title, description, text::editor(&start, &Markup(Some(html)))))

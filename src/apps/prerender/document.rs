@@ -1,6 +1,7 @@
 //! Builds an HTML document by inserting a page's head, body, and data into the shell, which is
 //! index.html.
 
+use anyhow::{Context as _, Result};
 use hb_components::hydrate::hydration_guard::{ELEMENT_COUNT_ATTR, count_elements};
 use hb_pages::app::{PAGE_DATA, ROOT};
 use hb_pages::head::{BOOK_TITLE, PageMeta};
@@ -25,7 +26,7 @@ pub fn document(
     preview: &str,
     html: &str,
     data: &str,
-) -> Result<String, String> {
+) -> Result<String> {
     // Without this link, the browser may paint half of a row or a table, which moves when the rest
     // is parsed. Browsers ignore it if the URL has a query. A long page needs IDs, or the paint
     // waits for the page's data, which is the last element.
@@ -71,8 +72,8 @@ fn first_tag_id(html: &str) -> Option<&str> {
 ///
 /// # Errors
 /// Returns an error if the page has no `</head>`.
-pub fn with_style(page: &str, style: &str) -> Result<String, String> {
-    let (before, after) = page.split_once("</head>").ok_or("index.html has no </head>")?;
+pub fn with_style(page: &str, style: &str) -> Result<String> {
+    let (before, after) = page.split_once("</head>").context("index.html has no </head>")?;
     let style = match style {
         "" => String::new(),
         style => format!("<style>{style}</style>"),
@@ -84,12 +85,7 @@ pub fn with_style(page: &str, style: &str) -> Result<String, String> {
 ///
 /// # Errors
 /// Returns an error if the shell lacks either marker.
-pub fn static_document(
-    shell: &str,
-    head: &PageMeta,
-    preview: &str,
-    html: &str,
-) -> Result<String, String> {
+pub fn static_document(shell: &str, head: &PageMeta, preview: &str, html: &str) -> Result<String> {
     let mut page = replace_comment(shell, HEAD_MARKER, &head_html(head, preview))?;
     if let (Some(start), Some(end)) = (page.find("<noscript>"), page.find(BODY_MARKER))
         && start < end
@@ -119,20 +115,20 @@ pub fn static_header() -> String {
 ///
 /// # Errors
 /// Returns an error if the shell lacks the head marker.
-pub fn with_meta(shell: &str, name: &str, content: &str) -> Result<String, String> {
+pub fn with_meta(shell: &str, name: &str, content: &str) -> Result<String> {
     let (before, after) = shell
         .split_once(HEAD_MARKER)
-        .ok_or_else(|| format!("index.html has no comment starting with {HEAD_MARKER:?}"))?;
+        .with_context(|| format!("index.html has no comment starting with {HEAD_MARKER:?}"))?;
     Ok(format!(
         "{before}<meta name=\"{name}\" content=\"{}\" />\n    {HEAD_MARKER}{after}",
         escape(content)
     ))
 }
 
-fn replace_comment(page: &str, start: &str, replacement: &str) -> Result<String, String> {
+fn replace_comment(page: &str, start: &str, replacement: &str) -> Result<String> {
     let missing = || format!("index.html has no comment starting with {start:?}");
-    let (before, rest) = page.split_once(start).ok_or_else(missing)?;
-    let (_, after) = rest.split_once("-->").ok_or_else(missing)?;
+    let (before, rest) = page.split_once(start).with_context(missing)?;
+    let (_, after) = rest.split_once("-->").with_context(missing)?;
     Ok(format!("{before}{replacement}{after}"))
 }
 

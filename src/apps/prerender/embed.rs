@@ -1,5 +1,6 @@
 //! Standalone lab pages for embedding in an iframe. They load only the labs bundle.
 
+use anyhow::{Result, bail};
 use hb_book::Page;
 use hb_components::site::lab_loader::{LAB_ATTR, STANDALONE_ATTR};
 use hb_components::site::run_url::lab_url;
@@ -22,13 +23,13 @@ pub fn head(lab: &Page) -> PageMeta {
 ///
 /// # Errors
 /// Returns an error if the page has no rendered workbench.
-pub fn html(lab: &Page, script: &Script) -> Result<String, String> {
+pub fn html(lab: &Page, script: &Script) -> Result<String> {
     let name = escape(&lab.card.slug);
 
     // The bundle starts only the mount point that is marked as standalone.
     let mount_attribute = format!("{LAB_ATTR}=\"{name}\"");
     let Some((before, after)) = lab.text.as_str().split_once(&mount_attribute) else {
-        return Err(format!("lab `{name}` has no workbench to embed"));
+        bail!("lab `{name}` has no workbench to embed");
     };
     let workbench = format!("{before}{mount_attribute} {STANDALONE_ATTR}{after}");
 
@@ -59,7 +60,7 @@ mod tests {
 
     #[test]
     fn rejects_page_without_workbench() {
-        let error = html(&Page::default(), &script()).unwrap_err();
+        let error = html(&Page::default(), &script()).unwrap_err().to_string();
         assert!(error.contains("no workbench"), "{error}");
     }
 

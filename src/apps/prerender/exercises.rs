@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use anyhow::{Context as _, Result, anyhow};
 use hb_book::search::{Document, Kind, plain_text};
 use hb_book::{Book, ExerciseCard, Files, Markup};
 use hb_code_editor::Start;
@@ -23,7 +24,7 @@ const SHOW_HOURS_FROM_MINUTES: u16 = 120;
 ///
 /// # Errors
 /// Returns an error if an exercise is invalid or one of its files is missing.
-pub fn add_pages(book: &mut Book, files: &Files) -> Result<(), String> {
+pub fn add_pages(book: &mut Book, files: &Files) -> Result<()> {
     let all = load_all(book, files)?;
 
     for start @ Start { id, exercise, .. } in &all {
@@ -54,7 +55,7 @@ fn progress_key(exercise_id: &str, stage_id: &str) -> String {
 }
 
 /// Loads the exercises in order, and links each one to the next.
-fn load_all(book: &Book, files: &Files) -> Result<Vec<Start>, String> {
+fn load_all(book: &Book, files: &Files) -> Result<Vec<Start>> {
     let paths = files.0.keys();
     let ids =
         paths.filter_map(|path| path.strip_prefix("exercises/")?.strip_suffix("/exercise.toml"));
@@ -70,10 +71,10 @@ fn load_all(book: &Book, files: &Files) -> Result<Vec<Start>, String> {
 }
 
 /// Loads an exercise, and renders its Markdown as HTML.
-fn load(id: &str, book: &Book, files: &Files) -> Result<Start, String> {
+fn load(id: &str, book: &Book, files: &Files) -> Result<Start> {
     let sources = read_sources(id, files)?;
     let invalid = |error: String| {
-        format!("content/exercises/{id}/{error}; docs/exercises.md describes the format")
+        anyhow!("content/exercises/{id}/{error}; docs/exercises.md describes the format")
     };
 
     let mut exercise = Exercise::load(&|name| sources.get(name).cloned()).map_err(invalid)?;
@@ -89,7 +90,7 @@ fn load(id: &str, book: &Book, files: &Files) -> Result<Start, String> {
     }
 
     let api_path = "exercises/api.md";
-    let api_bytes = files.0.get(api_path).ok_or("content/exercises/api.md is missing")?;
+    let api_bytes = files.0.get(api_path).context("content/exercises/api.md is missing")?;
     let api = markdown(&decode(api_path, api_bytes)?);
 
     Ok(Start {
@@ -102,7 +103,7 @@ fn load(id: &str, book: &Book, files: &Files) -> Result<Start, String> {
 }
 
 /// Returns the text of an exercise's TOML and JavaScript files, by file name.
-fn read_sources(id: &str, files: &Files) -> Result<BTreeMap<String, String>, String> {
+fn read_sources(id: &str, files: &Files) -> Result<BTreeMap<String, String>> {
     let directory = format!("exercises/{id}/");
 
     let mut sources = BTreeMap::new();
@@ -116,9 +117,8 @@ fn read_sources(id: &str, files: &Files) -> Result<BTreeMap<String, String>, Str
 }
 
 /// Decodes the file at `path` in `content/`, which has to be UTF-8.
-fn decode(path: &str, bytes: &[u8]) -> Result<String, String> {
-    String::from_utf8(bytes.to_vec())
-        .map_err(|error| format!("content/{path} is not valid UTF-8: {error}"))
+fn decode(path: &str, bytes: &[u8]) -> Result<String> {
+    String::from_utf8(bytes.to_vec()).with_context(|| format!("content/{path} is not valid UTF-8"))
 }
 
 fn markdown(text: &str) -> String {

@@ -2,8 +2,9 @@
 //! workbenches, the lab index, and the home page's figures.
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 
+use anyhow::{Result, bail};
 use hb_book::{Book, Chapter, ChapterCard, LiveFigure, Markup, Page, PageCard, Segment, html};
 use hb_components::player::figure_config::Figure;
 use hb_components::site::run_url::lab_url;
@@ -21,7 +22,7 @@ use crate::{home, lab_index, lessons, tasks, worked_designs};
 /// Rendered lab HTML, keyed by its inputs so that watch mode never renders the same lab twice.
 #[derive(Debug, Default)]
 pub struct RenderCache {
-    results: Mutex<BTreeMap<String, Result<String, String>>>,
+    results: Mutex<BTreeMap<String, Arc<Result<String>>>>,
 }
 
 impl RenderCache {
@@ -30,7 +31,7 @@ impl RenderCache {
     /// # Errors
     /// Returns an error if a figure requests a visualization that its lab doesn't have, or a
     /// run contradicts its lesson, task, or worked design.
-    pub fn render_labs(&self, book: &mut Book) -> Result<(), String> {
+    pub fn render_labs(&self, book: &mut Book) -> Result<()> {
         self.render_worked_designs(book)?;
         self.render_chapter_figures(book)?;
         self.render_home_figures(book)?;
@@ -48,7 +49,7 @@ impl RenderCache {
         Ok(())
     }
 
-    fn render_chapter_figures(&self, book: &mut Book) -> Result<(), String> {
+    fn render_chapter_figures(&self, book: &mut Book) -> Result<()> {
         let figures = book.chapters.iter_mut().flat_map(|chapter| {
             let page = chapter_url(&chapter.card.slug);
             let segments = chapter.segments.iter_mut();
@@ -66,7 +67,7 @@ impl RenderCache {
         book: &Book,
         tasks: &BTreeMap<String, Tasks>,
         scripts: &[Script],
-    ) -> Result<Page, String> {
+    ) -> Result<Page> {
         let mut cards = Vec::new();
         for lab in LABS {
             let thumbnail =
@@ -85,7 +86,7 @@ impl RenderCache {
     }
 
     /// Renders each of the home page's figures as its own page, so that it can load separately.
-    fn render_home_figures(&self, book: &mut Book) -> Result<(), String> {
+    fn render_home_figures(&self, book: &mut Book) -> Result<()> {
         for tab in &home::TABS {
             let mut figure = tab.figure();
             let config = Figure { goal: Some(tab.goal()), ..text::figure_config(&figure) };
@@ -97,7 +98,7 @@ impl RenderCache {
     }
 
     /// Copies each chapter's questions into [`Book::answers`], and draws their scenes.
-    fn render_answers(&self, book: &mut Book) -> Result<(), String> {
+    fn render_answers(&self, book: &mut Book) -> Result<()> {
         book.answers = book.chapters.iter().map(|chapter| chapter.questions.clone()).collect();
 
         par_try_for_each(book.answers.iter_mut().flatten(), |question| {
@@ -110,12 +111,12 @@ impl RenderCache {
     }
 
     /// Renders the lessons' pages. The workbenches must have been rendered.
-    fn render_lessons(&self, book: &mut Book, scripts: &[Script]) -> Result<(), String> {
+    fn render_lessons(&self, book: &mut Book, scripts: &[Script]) -> Result<()> {
         book.lessons = scripts.iter().map(lessons::blank_page).collect();
         par_try_for_each(book.lessons.iter_mut().zip(scripts), |(page, script)| {
             let lab = &script.lesson.lab;
             let Some(workbench) = book.labs.iter().find(|page| page.card.slug == *lab) else {
-                return Err(format!("a lesson is about the unknown lab `{lab}`"));
+                bail!("a lesson is about the unknown lab `{lab}`");
             };
 
             let html = self.get_or_render(format!("{script:?}"), || {
@@ -127,7 +128,7 @@ impl RenderCache {
     }
 
     /// Renders the worked designs' figures, and then their pages.
-    fn render_worked_designs(&self, book: &mut Book) -> Result<(), String> {
+    fn render_worked_designs(&self, book: &mut Book) -> Result<()> {
         par_try_for_each(book.worked_designs.iter_mut(), |worked_design| {
             let url = worked_design.url();
             let slug = &worked_design.page.card.slug;
@@ -155,17 +156,12 @@ impl RenderCache {
         Ok(())
     }
 
-    fn render_figure(&self, figure: &mut LiveFigure, page: &str) -> Result<(), String> {
+    fn render_figure(&self, figure: &mut LiveFigure, page: &str) -> Result<()> {
         let config = text::figure_config(figure);
         self.render_figure_as(figure, config, page)
     }
 
-    fn render_figure_as(
-        &self,
-        figure: &mut LiveFigure,
-        config: Figure,
-        page: &str,
-    ) -> Result<(), String> {
+    fn render_figure_as(&self, figure: &mut LiveFigure, config: Figure, page: &str) -> Result<()> {
         let caption = figure.caption.as_str();
         let html = self.get_or_render(format!("{page} {figure:?}"), || {
             Ok(render::figure_html(&figure.lab, &figure.run, config, page, caption))
@@ -173,10 +169,12 @@ impl RenderCache {
 
         let attribute = format!("data-view=\"{}\"", figure.visualization);
         if !figure.visualization.is_empty() && !html.contains(&attribute) {
-            return Err(format!(
+            bail!(
                 "{page}#{}: lab `{}` has no view `{}`",
-                figure.id, figure.lab, figure.visualization
-            ));
+                figure.id,
+                figure.lab,
+                figure.visualization
+            );
         }
 
         figure.html = Markup(Some(html));
@@ -188,7 +186,7 @@ impl RenderCache {
         &self,
         book: &mut Book,
         all_tasks: &BTreeMap<String, Tasks>,
-    ) -> Result<(), String> {
+    ) -> Result<()> {
         let no_tasks = Tasks::default();
         book.labs = vec![Page::default(); LABS.len()];
 
@@ -211,16 +209,20 @@ impl RenderCache {
     fn get_or_render(
         &self,
         key: String,
-        render: impl FnOnce() -> Result<String, String>,
-    ) -> Result<String, String> {
+        render: impl FnOnce() -> Result<String>,
+    ) -> Result<String> {
         let cache = || self.results.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(html) = cache().get(&key) {
-            return html.clone();
-        }
+        let cached = cache().get(&key).cloned();
+        let result = cached.unwrap_or_else(|| {
+            let result = Arc::new(render());
+            cache().insert(key, Arc::clone(&result));
+            result
+        });
 
-        let html = render();
-        cache().insert(key, html.clone());
-        html
+        match &*result {
+            Ok(html) => Ok(html.clone()),
+            Err(error) => bail!("{error:#}"),
+        }
     }
 }
 
@@ -328,7 +330,10 @@ mod tests {
     #[test]
     fn rejects_unknown_visualization() {
         let mut figure = LiveFigure { visualization: "nothing".into(), ..home::TABS[0].figure() };
-        let error = RenderCache::default().render_figure(&mut figure, "chapter/x/").unwrap_err();
+        let error = RenderCache::default()
+            .render_figure(&mut figure, "chapter/x/")
+            .unwrap_err()
+            .to_string();
         assert!(error.contains("no view `nothing`"), "{error}");
     }
 }

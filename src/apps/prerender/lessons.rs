@@ -1,5 +1,6 @@
 //! Parses, checks, and renders `content/lessons/`.
 
+use anyhow::{Context as _, Result, bail};
 use hb_book::{Book, Markup, Page, Problem, QuestionKind};
 use hb_components::layout::lesson::InitialStep;
 use hb_components::site::run_url::lesson_url;
@@ -82,8 +83,8 @@ pub fn blank_page(Script { slug, lesson, .. }: &Script) -> Page {
 
 /// Runs a lesson's steps, and renders its page if their claims hold. `workbench` is the HTML of
 /// its lab's page, which names every visualization.
-pub(crate) fn page(mut script: Script, workbench: &str) -> Result<String, String> {
-    let lab = hb_labs::lab(&script.lesson.lab).ok_or("the lesson has no lab")?;
+pub(crate) fn page(mut script: Script, workbench: &str) -> Result<String> {
+    let lab = hb_labs::lab(&script.lesson.lab).context("the lesson has no lab")?;
 
     let mut problems = script.lesson.check(lab);
     for (number, step) in (1..).zip(&script.lesson.steps) {
@@ -93,7 +94,7 @@ pub(crate) fn page(mut script: Script, workbench: &str) -> Result<String, String
     }
     if !problems.is_empty() {
         let lines = problems.iter().map(|problem| format!("{}: {problem}", path(&script.slug)));
-        return Err(lines.collect::<Vec<_>>().join("\n"));
+        bail!(lines.collect::<Vec<_>>().join("\n"));
     }
 
     let json = crate::data::json(&script)?;

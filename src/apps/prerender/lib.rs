@@ -44,6 +44,7 @@ mod worked_designs;
 
 use std::path::{Path, PathBuf};
 
+use anyhow::{Context as _, Result, bail};
 use hb_book::{self as book, Book, Files};
 use hb_labs::catalog::Labs;
 
@@ -57,8 +58,8 @@ use stopwatch::Stopwatch;
 /// Writes the site into `dir`.
 ///
 /// # Errors
-/// Returns a message if the content is invalid or a file can't be read or written.
-pub fn write(dir: &Path, mode: BuildMode) -> Result<(), String> {
+/// Returns an error if the content is invalid or a file can't be read or written.
+pub fn write(dir: &Path, mode: BuildMode) -> Result<()> {
     let mut timer = Stopwatch::start();
     let site = Site::open(dir, mode)?;
     let book = build(&read_content()?)?;
@@ -80,7 +81,7 @@ pub fn write(dir: &Path, mode: BuildMode) -> Result<(), String> {
 ///
 /// # Errors
 /// Returns only if `dir` can't be prepared. Content errors are printed, and watching continues.
-pub fn watch(dir: &Path) -> Result<(), String> {
+pub fn watch(dir: &Path) -> Result<()> {
     let site = Site::open(dir, BuildMode::Dev)?;
     offline::write(dir, BuildMode::Dev)?;
     live_reload::watch(&site)
@@ -91,9 +92,8 @@ fn source_path(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..").join(path)
 }
 
-fn read_content() -> Result<Files, String> {
-    Files::read(&source_path("content"))
-        .map_err(|error| format!("content/ could not be read: {error}"))
+fn read_content() -> Result<Files> {
+    Files::read(&source_path("content")).context("content/ could not be read")
 }
 
 /// Builds the book, including its design challenges. Nothing is simulated for the lessons or the
@@ -101,7 +101,7 @@ fn read_content() -> Result<Files, String> {
 ///
 /// # Errors
 /// Returns every problem in the content.
-pub fn build(files: &Files) -> Result<Book, String> {
+pub fn build(files: &Files) -> Result<Book> {
     let (mut book, mut problems) = book::build(files, &Labs);
     let (challenges, challenge_problems) = design_challenges::parse(files);
     problems.extend(challenge_problems);
@@ -113,11 +113,11 @@ pub fn build(files: &Files) -> Result<Book, String> {
 
     if !problems.is_empty() {
         let lines: Vec<String> = problems.iter().map(ToString::to_string).collect();
-        return Err(format!(
+        bail!(
             "{}\nFound {} content error(s); no pages were written.",
             lines.join("\n"),
             problems.len()
-        ));
+        );
     }
 
     design_challenges::add_pages(&mut book, &challenges, files)?;

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use anyhow::{Context as _, Result, anyhow};
 use hb_pages::head::{PageMeta, page_title};
 use spdx::{Expression, Licensee, ParseMode};
 
@@ -53,7 +54,7 @@ pub fn head() -> PageMeta {
 /// # Errors
 /// Returns an error if a library's license is unknown or its package lacks the required license
 /// text.
-pub fn page(libraries: &[Dependency]) -> Result<String, String> {
+pub fn page(libraries: &[Dependency]) -> Result<String> {
     let mut texts = LicenseTexts::default();
     let mut rows = String::new();
     for library in libraries {
@@ -79,8 +80,8 @@ pub fn page(libraries: &[Dependency]) -> Result<String, String> {
     ))
 }
 
-fn row(library: &Dependency, texts: &mut LicenseTexts) -> Result<String, String> {
-    let licenses = applicable_licenses(library).ok_or_else(|| match &library.license {
+fn row(library: &Dependency, texts: &mut LicenseTexts) -> Result<String> {
+    let licenses = applicable_licenses(library).with_context(|| match &library.license {
         Some(license) => format!(
             "{} uses license {license:?}, which is not listed in licenses.rs and deny.toml",
             library.name
@@ -133,9 +134,9 @@ fn choose_licenses(expression: &str) -> Option<Vec<&'static str>> {
 }
 
 /// Returns the copyright lines and the text of a library's license.
-fn license_text(library: &Dependency, id: &str) -> Result<(Vec<String>, String), String> {
+fn license_text(library: &Dependency, id: &str) -> Result<(Vec<String>, String)> {
     let known = KNOWN_LICENSES.iter().find(|known| known.id == id);
-    let marker = known.ok_or_else(|| format!("{id} is not listed in licenses.rs"))?.marker;
+    let marker = known.with_context(|| format!("{id} is not listed in licenses.rs"))?.marker;
     let packaged = library.license_texts.iter().find(|text| normalize(text).contains(marker));
 
     match packaged {
@@ -148,7 +149,7 @@ fn license_text(library: &Dependency, id: &str) -> Result<(Vec<String>, String),
         }
         Some(text) => Ok((Vec::new(), text.trim().to_owned())),
         None if id == "MIT" => Ok((default_copyright(library), split_copyright(MIT).1)),
-        None => Err(format!("package {} has no text for its {id} license", library.name)),
+        None => Err(anyhow!("package {} has no text for its {id} license", library.name)),
     }
 }
 
@@ -301,8 +302,10 @@ mod tests {
 
     #[test]
     fn rejects_unknown_license_or_missing_text() {
-        assert!(page(&[library("odd", "Secret-1.0", &[])]).unwrap_err().contains("odd"));
-        assert!(page(&[library("bare", "Zlib", &[])]).unwrap_err().contains("no text"));
+        assert!(
+            page(&[library("odd", "Secret-1.0", &[])]).unwrap_err().to_string().contains("odd")
+        );
+        assert!(page(&[library("bare", "Zlib", &[])]).unwrap_err().to_string().contains("no text"));
     }
 
     /// `deny.toml` covers every dependency of the build, so it must allow every shipped license.

@@ -3,6 +3,7 @@
 use std::thread;
 use std::time::Duration;
 
+use anyhow::Result;
 use hb_book::{Book, Files};
 
 use crate::site::Site;
@@ -39,24 +40,28 @@ pub fn inject(page: &str) -> String {
 /// A long-running process reuses its rendered figures and compiled grammars, which account for most
 /// of the work in a fresh build.
 pub fn watch(site: &Site<'_>) -> ! {
-    let read_sources = || Ok::<_, String>((read_content()?, site.read_css()?));
+    let read_sources = || anyhow::Ok((read_content()?, site.read_css()?));
     let mut last_sources = None;
     let mut last_book = None;
 
     loop {
-        let sources = read_sources();
-        if last_sources.as_ref() == Some(&sources) {
-            thread::sleep(POLL_INTERVAL);
-            continue;
+        match read_sources() {
+            Ok(sources) if last_sources.as_ref() == Some(&sources) => {}
+            Ok(sources) => {
+                let (files, _) = &sources;
+                let is_current = || read_sources().is_ok_and(|latest| latest == sources);
+                match rebuild(site, files, last_book.as_ref(), is_current) {
+                    Ok(book) => last_book = Some(book),
+                    Err(error) => eprintln!("{error:#}"),
+                }
+                last_sources = Some(sources);
+            }
+            Err(error) => {
+                eprintln!("{error:#}");
+                last_sources = None;
+            }
         }
-
-        let is_current = || read_sources() == sources;
-        let loaded = sources.as_ref().map_err(Clone::clone);
-        match loaded.and_then(|(files, _)| rebuild(site, files, last_book.as_ref(), is_current)) {
-            Ok(book) => last_book = Some(book),
-            Err(error) => eprintln!("{error}"),
-        }
-        last_sources = Some(sources);
+        thread::sleep(POLL_INTERVAL);
     }
 }
 
@@ -66,7 +71,7 @@ fn rebuild(
     files: &Files,
     previous: Option<&Book>,
     is_current: impl Fn() -> bool + Sync,
-) -> Result<Book, String> {
+) -> Result<Book> {
     let mut timer = Stopwatch::start();
     let book = build(files)?;
     let pages = site.prepare(&book)?;

@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::process::ExitCode;
 
+use anyhow::anyhow;
 use hb_prerender::offline::BuildMode;
 
 const USAGE: &str = "usage: prerender site DIR | draft DIR [--watch] | stills LESSON DIR | check";
@@ -16,12 +17,12 @@ fn main() -> ExitCode {
         ["draft", dir, "--watch"] => hb_prerender::watch(Path::new(dir)),
         ["stills", slug, dir] => hb_prerender::write_stills(slug, Path::new(dir)),
         ["check"] => hb_prerender::check(),
-        _ => Err(USAGE.to_owned()),
+        _ => Err(anyhow!(USAGE)),
     };
     match result {
         Ok(()) => ExitCode::SUCCESS,
-        Err(message) => {
-            eprintln!("{message}");
+        Err(error) => {
+            eprintln!("{error:#}");
             ExitCode::FAILURE
         }
     }

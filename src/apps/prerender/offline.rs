@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::{fs, io};
 
+use anyhow::{Context as _, Result};
 use serde_json::json;
 use walkdir::WalkDir;
 
@@ -34,12 +35,12 @@ pub enum BuildMode {
 ///
 /// # Errors
 /// Returns an error if a file can't be read or written, or its name isn't URL-safe.
-pub fn write(dir: &Path, mode: BuildMode) -> Result<(), String> {
+pub fn write(dir: &Path, mode: BuildMode) -> Result<()> {
     if mode == BuildMode::Dev {
         return write_atomic(dir, WORKER, include_str!("js/unregister.js"));
     }
 
-    let files = manifest(dir).map_err(|error| format!("{}: {error}", dir.display()))?;
+    let files = manifest(dir).with_context(|| dir.display().to_string())?;
     let script = include_str!("js/service_worker.js");
     write_atomic(dir, WORKER, script.replace("/* files */", &json!(files).to_string()))
 }

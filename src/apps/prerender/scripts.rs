@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::Path;
 
+use anyhow::{Context as _, Result};
 use hb_code_editor::{EDITOR_ELEMENT, WORKER_META};
 use hb_components::dom::custom_element::hash_meta;
 use hb_exercises::javascript;
@@ -28,7 +29,7 @@ const ELEMENTS: [(&str, &str); 2] =
 ///
 /// # Errors
 /// Returns an error if a file can't be read or written, or the shell lacks the head marker.
-pub fn link(shell: &mut String, dir: &Path, worker: &str) -> Result<Vec<Dependency>, String> {
+pub fn link(shell: &mut String, dir: &Path, worker: &str) -> Result<Vec<Dependency>> {
     let parts = dir.join(PARTS);
     if !parts.exists() {
         return Ok(Vec::new());
@@ -62,6 +63,6 @@ pub fn link(shell: &mut String, dir: &Path, worker: &str) -> Result<Vec<Dependen
 
     let libraries = dependencies::from_npm(&parts.join("packages"))?;
     fs::remove_dir_all(&parts)
-        .map_err(|error| format!("{} could not be removed: {error}", parts.display()))?;
+        .with_context(|| format!("{} could not be removed", parts.display()))?;
     Ok(libraries)
 }

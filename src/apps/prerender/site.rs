@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 
+use anyhow::{Context as _, Result, bail};
 use hb_book::{Book, WorkedDesign, add_link_notes};
 use hb_components::dom::worker_handle::WORKER_META;
 use hb_components::site::lab_loader::{
@@ -80,7 +81,7 @@ pub struct Pages<'a> {
 }
 
 /// A job that writes some of the files.
-type Job<'a> = Box<dyn Fn() -> Result<(), String> + Send + 'a>;
+type Job<'a> = Box<dyn Fn() -> Result<()> + Send + 'a>;
 
 impl<'a> Site<'a> {
     /// Processes index.html and the bundles in `dir`. If a dev build finds none, the site is built
@@ -88,7 +89,7 @@ impl<'a> Site<'a> {
     ///
     /// # Errors
     /// Returns an error if a file can't be read or written, or the shell lacks its markers.
-    pub fn open(dir: &'a Path, mode: BuildMode) -> Result<Self, String> {
+    pub fn open(dir: &'a Path, mode: BuildMode) -> Result<Self> {
         // Fails only if the executor is already initialized.
         let _ = any_spawner::Executor::init_futures_executor();
 
@@ -102,7 +103,7 @@ impl<'a> Site<'a> {
                 (text_only::shell()?, None)
             }
             (Err(error), _) => {
-                return Err(format!("the built index.html could not be read: {error}"));
+                bail!("the built index.html could not be read: {error}");
             }
         };
 
@@ -122,7 +123,7 @@ impl<'a> Site<'a> {
     ///
     /// # Errors
     /// Returns an error if a stylesheet can't be read.
-    pub fn read_css(&self) -> Result<String, String> {
+    pub fn read_css(&self) -> Result<String> {
         style::read(&self.sheets)
     }
 
@@ -130,7 +131,7 @@ impl<'a> Site<'a> {
     ///
     /// # Errors
     /// Returns an error if any of them fails to render.
-    pub fn prepare(&'a self, source: &'a Book) -> Result<Pages<'a>, String> {
+    pub fn prepare(&'a self, source: &'a Book) -> Result<Pages<'a>> {
         let mut book = with_notes(source);
         self.render_cache.render_labs(&mut book)?;
         data::assign_file_names(&mut book, self.mode)?;
@@ -154,7 +155,7 @@ impl Pages<'_> {
     ///
     /// # Errors
     /// Returns an error if a file can't be written.
-    pub fn write_changed(&self, previous: Option<&Book>) -> Result<(), String> {
+    pub fn write_changed(&self, previous: Option<&Book>) -> Result<()> {
         let changed = previous.map(|previous| changed_paths(self.source, previous));
         let should_write = |head: &&PageMeta| match &changed {
             Some(paths) => paths.contains(&head.path),
@@ -168,7 +169,7 @@ impl Pages<'_> {
     ///
     /// # Errors
     /// Returns an error if a file can't be read or written, or the shell lacks its markers.
-    pub fn write_all(&self, keep_going: impl Fn() -> bool + Sync) -> Result<bool, String> {
+    pub fn write_all(&self, keep_going: impl Fn() -> bool + Sync) -> Result<bool> {
         let dir = self.site.dir;
         let slow_jobs: [Job<'_>; 5] = [
             Box::new(|| write_data(&self.book, dir)),
@@ -187,7 +188,7 @@ impl Pages<'_> {
     }
 
     /// Writes a page that the app hydrates.
-    fn write_page(&self, head: &PageMeta) -> Result<(), String> {
+    fn write_page(&self, head: &PageMeta) -> Result<()> {
         let Site { shell, bundles, .. } = self.site;
         let html = render(&self.shared_book, &head.path);
         let data = page_data(&self.book, head)?;
@@ -197,14 +198,14 @@ impl Pages<'_> {
         self.write_document(head, &bootstrap::inject(&self.styles.inject(&page), start))
     }
 
-    fn write_whole_book(&self) -> Result<(), String> {
+    fn write_whole_book(&self) -> Result<()> {
         let book =
             Book { worked_designs: self.book.worked_designs.clone(), ..with_notes(self.source) };
         let html = whole_book::html(&book, self.site.site_url.as_ref());
         self.write_static_page(&whole_book::head(), "/", &html, &whole_book::style(&book))
     }
 
-    fn write_licenses(&self) -> Result<(), String> {
+    fn write_licenses(&self) -> Result<()> {
         let mut libraries = dependencies::shipped()?;
         if let Some(bundles) = &self.site.bundles {
             libraries.extend_from_slice(&bundles.npm_libraries);
@@ -214,7 +215,7 @@ impl Pages<'_> {
         self.write_static_page(&head, &head.path, &licenses::page(&libraries)?, "")
     }
 
-    fn write_embeds(&self) -> Result<(), String> {
+    fn write_embeds(&self) -> Result<()> {
         let Some(LinkedBundles { labs, .. }) = &self.site.bundles else {
             return Ok(());
         };
@@ -232,14 +233,14 @@ impl Pages<'_> {
         preview_path: &str,
         html: &str,
         style: &str,
-    ) -> Result<(), String> {
+    ) -> Result<()> {
         let page =
             static_document(&self.site.shell, head, &self.preview(head, preview_path), html)?;
         self.write_document(head, &with_style(&self.styles.inject_static(&page), style)?)
     }
 
     /// Adds the head script and the Content-Security-Policy to a page and writes it.
-    fn write_document(&self, head: &PageMeta, page: &str) -> Result<(), String> {
+    fn write_document(&self, head: &PageMeta, page: &str) -> Result<()> {
         let file = format!("{}index.html", head.path.trim_start_matches('/'));
         let page = match self.site.mode {
             BuildMode::Release => {
@@ -257,7 +258,7 @@ impl Pages<'_> {
     }
 
     /// Writes the files for hosts, home screens, search engines, and link previews.
-    fn write_metadata_files(&self) -> Result<(), String> {
+    fn write_metadata_files(&self) -> Result<()> {
         let dir = self.site.dir;
         let site_url = self.site.site_url.as_ref();
 
@@ -283,20 +284,20 @@ impl Pages<'_> {
 ///
 /// # Errors
 /// Returns an error if the file or its directory can't be written.
-pub fn write_atomic(dir: &Path, name: &str, bytes: impl AsRef<[u8]>) -> Result<(), String> {
+pub fn write_atomic(dir: &Path, name: &str, bytes: impl AsRef<[u8]>) -> Result<()> {
     let file = dir.join(name);
     let temp_file = dir.join(format!("{name}~"));
-    let write_error = |error: std::io::Error| format!("{name} could not be written: {error}");
+    let write_error = || format!("{name} could not be written");
 
     if let Some(parent) = file.parent() {
-        fs::create_dir_all(parent).map_err(write_error)?;
+        fs::create_dir_all(parent).with_context(write_error)?;
     }
-    fs::write(&temp_file, bytes).map_err(write_error)?;
-    fs::rename(temp_file, file).map_err(write_error)
+    fs::write(&temp_file, bytes).with_context(write_error)?;
+    fs::rename(temp_file, file).with_context(write_error)
 }
 
 /// Gives the bundles content-hashed names, and adds `<meta>` tags for them to the shell.
-fn link_bundles(shell: &mut String, dir: &Path) -> Result<LinkedBundles, String> {
+fn link_bundles(shell: &mut String, dir: &Path) -> Result<LinkedBundles> {
     let worker = bundles::fingerprint(dir, bundles::WORKER)?;
     *shell = with_meta(shell, WORKER_META, &worker.file)?;
 

@@ -3,6 +3,7 @@
 
 use std::env::VarError;
 
+use anyhow::{Result, anyhow, bail};
 use hb_pages::head::PageMeta;
 
 use crate::document::escape;
@@ -20,25 +21,25 @@ impl SiteUrl {
     ///
     /// # Errors
     /// Returns an error if the value is not the HTTP(S) URL of a directory.
-    pub fn from_env() -> Result<Option<Self>, String> {
+    pub fn from_env() -> Result<Option<Self>> {
         match std::env::var(ENV_VAR) {
             Ok(text) if !text.trim().is_empty() => Self::parse(text.trim()).map(Some),
             Ok(_) | Err(VarError::NotPresent) => Ok(None),
-            Err(VarError::NotUnicode(_)) => Err(format!("{ENV_VAR} is not valid Unicode")),
+            Err(VarError::NotUnicode(_)) => Err(anyhow!("{ENV_VAR} is not valid Unicode")),
         }
     }
 
-    fn parse(text: &str) -> Result<Self, String> {
+    fn parse(text: &str) -> Result<Self> {
         let host = text
             .strip_prefix("https://")
             .or_else(|| text.strip_prefix("http://"))
             .unwrap_or_default();
         let is_allowed = |c: char| c.is_ascii_graphic() && !"?#\"<>'&\\".contains(c);
         if host.trim_matches('/').is_empty() || !host.chars().all(is_allowed) {
-            return Err(format!(
+            bail!(
                 "{ENV_VAR} is {text:?}; expected the site’s root URL, \
                  such as https://example.org/book/"
-            ));
+            );
         }
 
         Ok(Self(format!("{}/", text.trim_end_matches('/'))))

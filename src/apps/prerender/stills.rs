@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::Path;
 
+use anyhow::{Context as _, Result};
 use hb_components::layout::lesson::InitialStep;
 use hb_lab_runtime::render;
 use hb_sim::lesson::{Lesson, Script, Step};
@@ -23,14 +24,14 @@ struct Moment {
 /// hold are only warnings, because the pictures help to fix them.
 ///
 /// # Errors
-/// Returns a message if the lesson can't be read or a file can't be written.
-pub fn write_stills(slug: &str, dir: &Path) -> Result<(), String> {
+/// Returns an error if the lesson can't be read or a file can't be written.
+pub fn write_stills(slug: &str, dir: &Path) -> Result<()> {
     let path = crate::lessons::path(slug);
     let text = fs::read_to_string(crate::source_path(&path))
-        .map_err(|error| format!("{path} could not be read: {error}"))?;
-    let mut lesson: Lesson = toml::from_str(&text).map_err(|error| format!("{path}: {error}"))?;
+        .with_context(|| format!("{path} could not be read"))?;
+    let mut lesson: Lesson = toml::from_str(&text).with_context(|| path.clone())?;
     let lab = hb_labs::lab(&lesson.lab)
-        .ok_or_else(|| format!("{path}: there is no lab `{}`", lesson.lab))?;
+        .with_context(|| format!("{path}: there is no lab `{}`", lesson.lab))?;
     for problem in lesson.check(lab) {
         eprintln!("warning: {path}: {problem}");
     }

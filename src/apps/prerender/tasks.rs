@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use anyhow::{Result, anyhow};
 use hb_book::{Book, Problem};
 use hb_service_sim::{Field, parse_toml};
 use hb_sim::Lab;
@@ -35,9 +36,9 @@ pub(crate) fn parse(book: &Book) -> Result<BTreeMap<String, Tasks>, Vec<Problem>
 ///
 /// # Errors
 /// Returns a line for each task that can't be solved, or whose right answer is wrong.
-pub(crate) fn check(lab: &'static Lab, tasks: &Tasks) -> Result<(), String> {
+pub(crate) fn check(lab: &'static Lab, tasks: &Tasks) -> Result<()> {
     let problems = tasks.check(lab);
     let lines: Vec<String> =
         problems.iter().map(|problem| format!("{}: {problem}", path(lab.id))).collect();
-    if lines.is_empty() { Ok(()) } else { Err(lines.join("\n")) }
+    if lines.is_empty() { Ok(()) } else { Err(anyhow!(lines.join("\n"))) }
 }

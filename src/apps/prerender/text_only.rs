@@ -3,6 +3,7 @@
 
 use std::fs;
 
+use anyhow::{Context as _, Result};
 use hb_book::html;
 use lol_html::html_content::ContentType;
 
@@ -14,9 +15,9 @@ const BUILDING_MESSAGE: &str = "The labs are still building. You can read all th
 ///
 /// # Errors
 /// Returns an error if the file can't be read.
-pub fn shell() -> Result<String, String> {
+pub fn shell() -> Result<String> {
     let source = fs::read_to_string(crate::source_path("index.html"))
-        .map_err(|error| format!("index.html could not be read: {error}"))?;
+        .context("index.html could not be read")?;
     Ok(without_bundles(&source))
 }
 

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use anyhow::{Context as _, Result};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use hb_book::{Contents, Files};
@@ -28,16 +29,16 @@ pub fn inline_icon(page: &str) -> String {
 ///
 /// # Errors
 /// Returns an error if an icon can't be copied or a file can't be written.
-pub fn write(contents: &Contents, dir: &Path) -> Result<(), String> {
+pub fn write(contents: &Contents, dir: &Path) -> Result<()> {
     let icons = Files::read(&crate::source_path("style/icons"))
-        .map_err(|error| format!("style/icons/ could not be read: {error}"))?;
+        .context("style/icons/ could not be read")?;
     for (name, bytes) in icons.0 {
         write_atomic(dir, &name, bytes)?;
     }
     write_atomic(dir, MANIFEST, manifest(contents)?.as_bytes())
 }
 
-fn manifest(contents: &Contents) -> Result<String, String> {
+fn manifest(contents: &Contents) -> Result<String> {
     let manifest = json!({
         "name": contents.title,
         "short_name": contents.title,
@@ -56,7 +57,7 @@ fn manifest(contents: &Contents) -> Result<String, String> {
         ],
     });
     serde_json::to_string_pretty(&manifest)
-        .map_err(|error| format!("{MANIFEST} could not be written: {error}"))
+        .with_context(|| format!("{MANIFEST} could not be written"))
 }
 
 /// Returns the manifest's entry for a PNG icon.

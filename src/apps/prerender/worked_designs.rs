@@ -1,5 +1,6 @@
 //! Checks a worked design against its simulations file, and renders its figures and its page.
 
+use anyhow::{Context as _, Result, bail};
 use hb_book::{Markup, Problem, Segment, WorkedDesign};
 use hb_components::site::design_url::{design_url, sandbox_url};
 use hb_design::comparison::Simulations;
@@ -49,12 +50,12 @@ pub fn validate(worked_design: &WorkedDesign) -> Result<(), Problem> {
 ///
 /// # Errors
 /// Returns an error if the file is invalid, or the simulation contradicts a claim.
-pub fn figure(slug: &str, file: &str, id: &str) -> Result<String, String> {
+pub fn figure(slug: &str, file: &str, id: &str) -> Result<String> {
     let results =
         Simulations::from_toml(file).and_then(|simulations| simulations.compare(id, SEEDS[0]));
-    let (comparison, surprises) = results.map_err(|error| format!("{}: {error}", path(slug)))?;
+    let (comparison, surprises) = results.with_context(|| path(slug))?;
     if !surprises.is_empty() {
-        return Err(format!("{}: {}", path(slug), surprises.join("\n")));
+        bail!("{}: {}", path(slug), surprises.join("\n"));
     }
 
     let start = crate::data::json(&Start::Comparison(comparison))?;

@@ -10,6 +10,8 @@
 use std::fs;
 use std::path::Path;
 
+use anyhow::{Context as _, Result};
+
 use crate::bootstrap::AFTER_FIRST_PAINT;
 use crate::digest;
 
@@ -37,12 +39,12 @@ impl Fonts {
     ///
     /// # Errors
     /// Returns an error if a rule is malformed, or a font file can't be read or written.
-    pub fn extract(&mut self, sheet: &str, dir: &Path) -> Result<String, String> {
+    pub fn extract(&mut self, sheet: &str, dir: &Path) -> Result<String> {
         let mut parts = sheet.split(RULE_PREFIX);
         let mut rest = parts.next().unwrap_or_default().to_owned();
         for part in parts {
             let (rule, after) =
-                part.split_once('}').ok_or("a @font-face rule has no closing brace")?;
+                part.split_once('}').context("a @font-face rule has no closing brace")?;
             if rule.contains(LOCAL_SOURCE) {
                 rest += &format!("{RULE_PREFIX}{rule}}}");
             } else {
@@ -67,17 +69,16 @@ impl Fonts {
 }
 
 /// Copies a rule's font file into `dir` and returns the rule with the new file name.
-fn copy_font(rule: &str, dir: &Path) -> Result<String, String> {
+fn copy_font(rule: &str, dir: &Path) -> Result<String> {
     let no_file = || format!("@font-face rule has no font file: {rule}");
-    let (before, url) = rule.split_once(URL_PREFIX).ok_or_else(no_file)?;
-    let (name, after) = url.split_once(')').ok_or_else(no_file)?;
+    let (before, url) = rule.split_once(URL_PREFIX).with_context(no_file)?;
+    let (name, after) = url.split_once(')').with_context(no_file)?;
 
     let bytes = fs::read(crate::source_path(FONT_DIR).join(name))
-        .map_err(|error| format!("{FONT_DIR}/{name} could not be read: {error}"))?;
+        .with_context(|| format!("{FONT_DIR}/{name} could not be read"))?;
     let stem = name.trim_end_matches(".woff2");
     let file = format!("font-{stem}-{}.woff2", digest::short(&bytes));
-    fs::write(dir.join(&file), bytes)
-        .map_err(|error| format!("{file} could not be written: {error}"))?;
+    fs::write(dir.join(&file), bytes).with_context(|| format!("{file} could not be written"))?;
 
     Ok(format!("{before}url({file}){after}"))
 }
@@ -114,7 +115,7 @@ mod tests {
     #[test]
     fn reports_missing_font_file() {
         let sheet = "@font-face{src:url(fonts/none.woff2)}";
-        let error = Fonts::default().extract(sheet, Path::new(".")).unwrap_err();
+        let error = Fonts::default().extract(sheet, Path::new(".")).unwrap_err().to_string();
         assert!(error.contains("style/fonts/none.woff2"), "{error}");
     }
 }

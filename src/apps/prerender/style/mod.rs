@@ -5,6 +5,7 @@ mod fonts;
 use std::path::Path;
 use std::{fs, io};
 
+use anyhow::{Context as _, Result};
 use cssparser::{Parser, ParserInput, Token};
 use hb_book::{Files, html};
 use lol_html::html_content::ContentType;
@@ -29,14 +30,14 @@ impl Styles {
     ///
     /// # Errors
     /// Returns an error if a file can't be read or written.
-    pub fn write(css: &str, dir: &Path) -> Result<Self, String> {
+    pub fn write(css: &str, dir: &Path) -> Result<Self> {
         let mut fonts = Fonts::default();
         let combined = fonts.extract(&minify(css), dir)?;
 
         let hash = digest::sha256(combined.as_bytes());
         let file = format!("style-{}.css", digest::short(combined.as_bytes()));
         fs::write(dir.join(&file), combined)
-            .map_err(|error| format!("{file} could not be written: {error}"))?;
+            .with_context(|| format!("{file} could not be written"))?;
 
         let link = format!("<link rel=\"stylesheet\" href=\"{file}\" integrity=\"{hash}\" />");
         Ok(Self { fonts, link })
@@ -70,14 +71,14 @@ pub fn take_links(shell: &mut String) -> Vec<String> {
 ///
 /// # Errors
 /// Returns an error if a path can't be read.
-pub fn read(paths: &[String]) -> Result<String, String> {
+pub fn read(paths: &[String]) -> Result<String> {
     let mut css = Vec::new();
     for path in paths {
         let source = crate::source_path(path);
         let sheet = if path.ends_with('/') { read_directory(&source) } else { fs::read(source) };
-        css.extend(sheet.map_err(|error| format!("{path} could not be read: {error}"))?);
+        css.extend(sheet.with_context(|| format!("{path} could not be read"))?);
     }
-    String::from_utf8(css).map_err(|error| format!("a stylesheet is not valid UTF-8: {error}"))
+    String::from_utf8(css).context("a stylesheet is not valid UTF-8")
 }
 
 /// Concatenates the stylesheets in `dir`, in alphabetical order.
