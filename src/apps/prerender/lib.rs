@@ -80,7 +80,8 @@ pub fn write(dir: &Path, mode: BuildMode) -> Result<()> {
 /// Writes a dev build into `dir`, and rewrites it whenever `content/` or `style/` changes.
 ///
 /// # Errors
-/// Returns only if `dir` can't be prepared. Content errors are printed, and watching continues.
+/// Returns only if `dir` can't be prepared or the sources can't be watched. Content errors are
+/// printed, and watching continues.
 pub fn watch(dir: &Path) -> Result<()> {
     let site = Site::open(dir, BuildMode::Dev)?;
     offline::write(dir, BuildMode::Dev)?;

@@ -1,17 +1,12 @@
 //! Watch mode for dev builds: pages are rebuilt on every save and reload themselves.
 
-use std::thread;
-use std::time::Duration;
-
 use anyhow::Result;
 use hb_book::{Book, Files};
+use hb_watch::Watcher;
 
 use crate::site::Site;
 use crate::stopwatch::Stopwatch;
 use crate::{build, read_content};
-
-/// How often the sources are checked for changes.
-const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// The live reload script. Each page polls its own file, so it reloads only when that file is
 /// rewritten.
@@ -39,7 +34,11 @@ pub fn inject(page: &str) -> String {
 ///
 /// A long-running process reuses its rendered figures and compiled grammars, which account for most
 /// of the work in a fresh build.
-pub fn watch(site: &Site<'_>) -> ! {
+///
+/// # Errors
+/// Returns only if the sources can't be watched.
+pub fn watch(site: &Site<'_>) -> Result<()> {
+    let watcher = Watcher::new(&crate::source_path(""), &["content", "style"])?;
     let read_sources = || anyhow::Ok((read_content()?, site.read_css()?));
     let mut last_sources = None;
     let mut last_book = None;
@@ -61,7 +60,7 @@ pub fn watch(site: &Site<'_>) -> ! {
                 last_sources = None;
             }
         }
-        thread::sleep(POLL_INTERVAL);
+        watcher.wait()?;
     }
 }
 

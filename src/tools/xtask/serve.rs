@@ -1,10 +1,10 @@
 //! Serves the site locally, with or without rebuilding on change.
 
+use std::fs;
 use std::path::Path;
-use std::time::Duration;
-use std::{fs, thread};
 
 use anyhow::{Result, bail};
+use hb_watch::Watcher;
 
 use crate::bundles;
 use crate::files::{self, root};
@@ -12,8 +12,8 @@ use crate::process::{Background, free_lan_port, free_port, join, shell, step};
 use crate::scripts;
 use crate::site::{self, Profile, native_tool};
 
-/// How often `make dev` checks the code for changes.
-const WATCH_INTERVAL: Duration = Duration::from_millis(300);
+/// The code that `make dev` watches.
+const SOURCES: [&str; 3] = ["src", "index.html", "Cargo.toml"];
 
 const FIRST_BUILD_NOTICE: &str = "\
 The first build has two parts. On two cores:
@@ -103,7 +103,8 @@ pub fn serve(port: u16, audience: Audience) -> Result<()> {
 pub fn dev(port: u16) -> Result<()> {
     let server = start_with_text(Profile::Dev, port, Audience::ThisMachine)?;
     let site = Profile::Dev.site_dir();
-    let sources = ["src", "index.html", "Cargo.toml"].map(|path| root().join(path));
+    let watcher = Watcher::new(root(), &SOURCES)?;
+    let sources = SOURCES.map(|path| root().join(path));
     let sh = shell()?;
 
     let mut built = None;
@@ -111,7 +112,7 @@ pub fn dev(port: u16) -> Result<()> {
     loop {
         let current = Some(files::fingerprint(&sources));
         if current == built {
-            thread::sleep(WATCH_INTERVAL);
+            watcher.wait()?;
             continue;
         }
         built = current;
