@@ -3,8 +3,9 @@
 
 use std::env::VarError;
 
-use anyhow::{Result, anyhow, bail};
+use anyhow::{Context as _, Result, anyhow, ensure};
 use hb_pages::head::PageMeta;
+use url::Url;
 
 use crate::document::escape;
 use crate::preview_card;
@@ -14,7 +15,7 @@ const ENV_VAR: &str = "SITE_ADDRESS";
 
 /// The URL of the site root, with a trailing slash.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SiteUrl(String);
+pub struct SiteUrl(Url);
 
 impl SiteUrl {
     /// Reads the URL from the environment. Returns `None` if it is unset or blank.
@@ -30,19 +31,18 @@ impl SiteUrl {
     }
 
     fn parse(text: &str) -> Result<Self> {
-        let host = text
-            .strip_prefix("https://")
-            .or_else(|| text.strip_prefix("http://"))
-            .unwrap_or_default();
-        let is_allowed = |c: char| c.is_ascii_graphic() && !"?#\"<>'&\\".contains(c);
-        if host.trim_matches('/').is_empty() || !host.chars().all(is_allowed) {
-            bail!(
+        let invalid = || {
+            format!(
                 "{ENV_VAR} is {text:?}; expected the site’s root URL, \
                  such as https://example.org/book/"
-            );
-        }
+            )
+        };
+        let mut url = Url::parse(text).with_context(invalid)?;
+        let is_http = matches!(url.scheme(), "http" | "https");
+        ensure!(is_http && url.query().is_none() && url.fragment().is_none(), invalid());
 
-        Ok(Self(format!("{}/", text.trim_end_matches('/'))))
+        url.set_path(&format!("{}/", url.path().trim_end_matches('/')));
+        Ok(Self(url))
     }
 
     /// Returns the absolute URL of a page or file.
@@ -126,7 +126,15 @@ mod tests {
 
     #[test]
     fn rejects_invalid_urls() {
-        for text in ["example.org", "https://", "ftp://a.b/", "https://a.b/?c", "https://a b/"] {
+        for text in [
+            "example.org",
+            "https://a.b:port/",
+            "https://a.b/#c",
+            "https://",
+            "ftp://a.b/",
+            "https://a.b/?c",
+            "https://a b/",
+        ] {
             assert!(SiteUrl::parse(text).is_err(), "{text}");
         }
     }
