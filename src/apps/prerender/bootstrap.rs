@@ -9,6 +9,7 @@ use hb_components::site::lab_loader::{
     LABS_WASM_HASH_META, READY_ATTR, REQUESTED_FLAG, WANTED_ATTR, WASM_FETCH_PROPERTY,
 };
 use hb_components::site::load_status::LOADING_MESSAGE;
+use maud::{Markup, PreEscaped, html};
 use serde_json::json;
 
 use crate::bundles::Script;
@@ -28,14 +29,9 @@ pub const AFTER_FIRST_PAINT: &str = "new Promise(resolve => {
         requestAnimationFrame(() => setTimeout(resolve, expectsPaint ? 3000 : 300));
       })";
 
-/// Inserts the bootstrap script into a page.
-pub fn inject(page: &str, script: &str) -> String {
-    page.replacen("</head>", &format!("{script}</head>"), 1)
-}
-
 /// Builds the bootstrap script. The manifest is linked late because browsers fetch it and its icons
 /// as soon as they see the link.
-pub fn script(page: &Script) -> String {
+pub fn script(page: &Script) -> Markup {
     let labs_meta =
         json!([LABS_SCRIPT_META, LABS_SCRIPT_HASH_META, LABS_WASM_HASH_META]).to_string();
     let names = [
@@ -55,13 +51,14 @@ pub fn script(page: &Script) -> String {
     let source = names.iter().fold(source, |source, (name, value)| source.replace(name, value));
 
     let page = json!([page.file, page.integrity, page.wasm_integrity]);
-    format!(
-        "<script type=\"module\">
+    let script = format!(
+        "
       {AFTER_FIRST_PAINT}.then(() => {{
         document.head.append(Object.assign(document.createElement(\"link\"), \
             {{ rel: \"manifest\", href: \"{MANIFEST}\" }}));
         return bootstrap({page});
       }});
-      {source}</script>"
-    )
+      {source}"
+    );
+    html! { script type="module" { (PreEscaped(script)) } }
 }

@@ -3,6 +3,7 @@
 
 use anyhow::{Context as _, Result};
 use hb_book::html;
+use maud::PreEscaped;
 
 use crate::digest;
 
@@ -19,11 +20,13 @@ const CHARSET_TAG: &str = "<meta charset=\"utf-8\" />";
 pub fn with_csp(page: &str) -> Result<String> {
     let (before, after) =
         page.split_once(CHARSET_TAG).with_context(|| format!("the page has no {CHARSET_TAG}"))?;
-    let policy = policy(page);
-    Ok(format!(
-        "{before}{CHARSET_TAG}\n    \
-         <meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\" />{after}"
-    ))
+
+    let page = maud::html! {
+        (PreEscaped(before)) (PreEscaped(CHARSET_TAG))
+        meta http-equiv="Content-Security-Policy" content=(policy(page));
+        (PreEscaped(after))
+    };
+    Ok(page.into_string())
 }
 
 /// Returns a policy that allows only the page's own scripts, WebAssembly, and same-origin

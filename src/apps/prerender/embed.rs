@@ -1,13 +1,14 @@
 //! Standalone lab pages for embedding in an iframe. They load only the labs bundle.
 
-use anyhow::{Result, bail};
+use anyhow::{Context as _, Result};
 use hb_book::Page;
 use hb_components::site::lab_loader::{LAB_ATTR, STANDALONE_ATTR};
 use hb_components::site::run_url::lab_url;
 use hb_pages::head::{BOOK_TITLE, PageMeta};
+use maud::{PreEscaped, html};
 
 use crate::bundles::Script;
-use crate::document::escape;
+use crate::document::edit_first;
 
 /// Returns the metadata of the embed page. `lab` is the lab's workbench page.
 pub fn head(lab: &Page) -> PageMeta {
@@ -24,23 +25,23 @@ pub fn head(lab: &Page) -> PageMeta {
 /// # Errors
 /// Returns an error if the page has no rendered workbench.
 pub fn html(lab: &Page, script: &Script) -> Result<String> {
-    let name = escape(&lab.card.slug);
+    let name = &lab.card.slug;
 
     // The bundle starts only the mount point that is marked as standalone.
-    let mount_attribute = format!("{LAB_ATTR}=\"{name}\"");
-    let Some((before, after)) = lab.text.as_str().split_once(&mount_attribute) else {
-        bail!("lab `{name}` has no workbench to embed");
-    };
-    let workbench = format!("{before}{mount_attribute} {STANDALONE_ATTR}{after}");
+    let selector = format!("[{LAB_ATTR}={name:?}]");
+    let workbench = edit_first(lab.text.as_str(), &selector, |mount| {
+        Ok(mount.set_attribute(STANDALONE_ATTR, "")?)
+    })
+    .with_context(|| format!("lab `{name}` has no workbench to embed"))?;
 
-    let book_url = lab_url(&name);
-    let script_url = escape(&script.file);
-    let integrity = escape(&script.integrity);
-    Ok(format!(
-        "<main class=\"embed lab-page\">{workbench}\
-         <p class=\"embed-from\">From <a target=\"_top\" href=\"{book_url}\">{BOOK_TITLE}</a></p>\
-         </main>\n<script src=\"{script_url}\" integrity=\"{integrity}\" defer></script>"
-    ))
+    let body = html! {
+        main.embed.lab-page {
+            (PreEscaped(workbench))
+            p.embed-from { "From " a target="_top" href=(lab_url(name)) { (BOOK_TITLE) } }
+        }
+        script src=(script.file) integrity=(script.integrity) defer {}
+    };
+    Ok(body.into_string())
 }
 
 #[cfg(test)]
@@ -80,7 +81,7 @@ mod tests {
         let html = html(&lab, &script()).unwrap();
 
         assert!(html.contains("src=\"labs-1.js\" integrity=\"sha256-1\""));
-        assert!(html.contains("data-lab=\"quorum\" data-standalone"), "{html}");
+        assert_eq!(hb_book::html::attributes(&html, "[data-standalone]", "data-lab"), ["quorum"]);
         assert!(html.contains("data-elements=\"1\""), "{html}");
         assert!(html.contains("href=\"lab/quorum/\""));
         assert_eq!(html.matches("<script").count(), 1);

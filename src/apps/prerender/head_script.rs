@@ -1,20 +1,19 @@
 //! The script at the top of every page. It normalizes the URL, retries files that fail to load,
 //! reports a WebAssembly trap, and registers the service worker.
 
-use maud::{PreEscaped, html};
+use maud::{Markup, PreEscaped, html};
 
-/// Inserts the script into the page at `path`, before any relative URL is resolved.
+/// Returns the script and its settings for the page at `path`.
 ///
 /// `offline_files` are saved along with the page. With `None`, the page doesn't register the
 /// service worker.
-pub fn inject(page: &str, path: &str, offline_files: Option<&[&str]>) -> String {
-    let head = html! {
+pub fn html(path: &str, offline_files: Option<&[&str]>) -> Markup {
+    html! {
         // The service worker recognizes a genuine page by this tag.
         meta name="page" content=(path);
         @if let Some(files) = offline_files { meta name="offline" content=(files.join(" ")); }
         script { (PreEscaped(strip_comments(include_str!("js/head.js")))) }
-    };
-    page.replacen("<base ", &format!("{}<base ", head.into_string()), 1)
+    }
 }
 
 /// Removes indentation and comment lines from a script.

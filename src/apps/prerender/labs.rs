@@ -14,8 +14,8 @@ use hb_pages::layout::chapter_url;
 use hb_pages::text;
 use hb_sim::Lab;
 use hb_sim::lesson::{Script, Tasks};
+use maud::PreEscaped;
 
-use crate::document::escape;
 use crate::parallel::par_try_for_each;
 use crate::{home, lab_index, lessons, tasks, worked_designs};
 
@@ -232,7 +232,7 @@ fn answer_scene(link: &str) -> String {
     // An answer has room only for the narrow canvas, and nothing would handle the controls.
     let unused = "[data-canvas=wide], .scene-target, .needs-wasm, button";
     let scene = html::strip_ids(&html::remove(&render::still(lab, run), unused));
-    format!("<div class=\"lab answer-scene\">{scene}</div>")
+    maud::html! { div.lab.answer-scene { (PreEscaped(scene)) } }.into_string()
 }
 
 /// Creates a page from prerendered HTML.
@@ -251,15 +251,13 @@ pub fn page(slug: &str, title: &str, description: &str, html: String) -> Page {
 
 /// Returns the lab's description, with a link to the chapter that explains it.
 pub fn caption(lab: &Lab, chapters: &[Chapter]) -> String {
-    let about = escape(lab.about);
-    match home_chapter(lab.id, chapters) {
-        Some(card) => format!(
-            "{about} <a href=\"{}\">Chapter {}</a> explains it.",
-            chapter_url(&card.slug),
-            card.number
-        ),
-        None => about,
-    }
+    let caption = maud::html! {
+        (lab.about)
+        @if let Some(card) = home_chapter(lab.id, chapters) {
+            " " a href=(chapter_url(&card.slug)) { "Chapter " (card.number) } " explains it."
+        }
+    };
+    caption.into_string()
 }
 
 /// Returns the first chapter that links to `lab`.

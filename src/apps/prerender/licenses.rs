@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 
 use anyhow::{Context as _, Result, anyhow};
 use hb_pages::head::{PageMeta, page_title};
+use maud::{Markup, html};
 use spdx::{Expression, Licensee, ParseMode};
 
 use crate::dependencies::Dependency;
-use crate::document::{escape, static_header};
+use crate::document::static_header;
 
 /// A supported license.
 struct KnownLicense {
@@ -56,31 +57,36 @@ pub fn head() -> PageMeta {
 /// text.
 pub fn page(libraries: &[Dependency]) -> Result<String> {
     let mut texts = LicenseTexts::default();
-    let mut rows = String::new();
-    for library in libraries {
-        rows += &row(library, &mut texts)?;
-    }
+    let rows: Vec<_> =
+        libraries.iter().map(|library| row(library, &mut texts)).collect::<Result<_>>()?;
 
-    let texts: String = texts.entries.iter().map(text_section).collect();
-    let header = static_header();
-    Ok(format!(
-        "<a class=\"skip\" href=\"licenses/#main\">Skip to content</a>\n\
-         {header}\n\
-         <main id=\"main\" tabindex=\"-1\"><div class=\"page prose\">\n\
-         <h1>Licenses</h1>\n\
-         <p>The text and figures of this book are licensed under the \
-         <a href=\"https://creativecommons.org/licenses/by/4.0/\">\
-         Creative Commons Attribution 4.0</a> \
-         license, and its code under MIT or Apache 2.0, at your option. The site’s code \
-         includes the third-party libraries below. Their copyright notices and license texts \
-         are reproduced here.</p>\n\
-         <h2>Libraries</h2>\n<ul class=\"licenses\">\n{rows}</ul>\n\
-         <h2>License texts</h2>\n{texts}</div></main>\n\
-         <footer class=\"site-footer\"><p><a href=\"about/\">About this book</a></p></footer>"
-    ))
+    let page = html! {
+        a.skip href="licenses/#main" { "Skip to content" }
+        (static_header())
+        main #main tabindex="-1" {
+            div.page.prose {
+                h1 { "Licenses" }
+                p {
+                    "The text and figures of this book are licensed under the "
+                    a href="https://creativecommons.org/licenses/by/4.0/" {
+                        "Creative Commons Attribution 4.0"
+                    }
+                    " license, and its code under MIT or Apache 2.0, at your option. The site’s "
+                    "code includes the third-party libraries below. Their copyright notices and "
+                    "license texts are reproduced here."
+                }
+                h2 { "Libraries" }
+                ul.licenses { @for row in rows { (row) } }
+                h2 { "License texts" }
+                @for text in &texts.entries { (text_section(text)) }
+            }
+        }
+        footer.site-footer { p { a href="about/" { "About this book" } } }
+    };
+    Ok(page.into_string())
 }
 
-fn row(library: &Dependency, texts: &mut LicenseTexts) -> Result<String> {
+fn row(library: &Dependency, texts: &mut LicenseTexts) -> Result<Markup> {
     let licenses = applicable_licenses(library).with_context(|| match &library.license {
         Some(license) => format!(
             "{} uses license {license:?}, which is not listed in licenses.rs and deny.toml",
@@ -95,19 +101,20 @@ fn row(library: &Dependency, texts: &mut LicenseTexts) -> Result<String> {
         let (copyright, body) = license_text(library, id)?;
         notices.extend(copyright);
         let number = texts.intern(id, &body);
-        anchors.push(format!("<a href=\"licenses/#text-{number}\">{id}</a>"));
+        anchors.push(html! { a href={ "licenses/#text-" (number) } { (id) } });
     }
 
     notices.dedup();
-    let notices: String =
-        notices.iter().map(|notice| format!("<br /><small>{}</small>", escape(notice))).collect();
-    Ok(format!(
-        "<li><a href=\"{}\">{}</a> {}: {}{notices}</li>\n",
-        escape(&library.url),
-        escape(&library.name),
-        escape(&library.version),
-        anchors.join(" and "),
-    ))
+    Ok(html! {
+        li {
+            a href=(library.url) { (library.name) } " " (library.version) ": "
+            @for (index, anchor) in anchors.iter().enumerate() {
+                @if index > 0 { " and " }
+                (anchor)
+            }
+            @for notice in notices { br; small { (notice) } }
+        }
+    })
 }
 
 /// Returns the licenses a library is used under. If it declares none, the license is detected from
@@ -219,13 +226,23 @@ impl LicenseTexts {
     }
 }
 
-fn text_section(LicenseText { number, id, text }: &LicenseText) -> String {
-    let paragraphs: String = text
-        .replace("\r\n", "\n")
-        .split("\n\n")
-        .map(|paragraph| format!("<p>{}</p>\n", escape(paragraph.trim()).replace('\n', "<br />\n")))
-        .collect();
-    format!("<section id=\"text-{number}\"><h3>{id}</h3>\n<small>{paragraphs}</small></section>\n")
+fn text_section(LicenseText { number, id, text }: &LicenseText) -> Markup {
+    let text = text.replace("\r\n", "\n");
+    html! {
+        section id={ "text-" (number) } {
+            h3 { (id) }
+            small {
+                @for paragraph in text.split("\n\n") {
+                    p {
+                        @for (index, line) in paragraph.trim().lines().enumerate() {
+                            @if index > 0 { br; "\n" }
+                            (line)
+                        }
+                    }
+                }
+            }
+        }
+    }
 }
 
 #[cfg(test)]
@@ -275,7 +292,8 @@ mod tests {
         .unwrap();
 
         assert!(
-            page.contains("Copyright (c) 2020 One") && page.contains("Copyright (c) 2021 &lt;Two>")
+            page.contains("Copyright (c) 2020 One")
+                && page.contains("Copyright (c) 2021 &lt;Two&gt;")
         );
         assert_eq!(page.matches("Permission is hereby granted").count(), 1);
         assert!(page.contains("<a href=\"https://example.org/\">one</a> 1.2.3"), "{page}");

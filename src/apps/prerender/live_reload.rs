@@ -3,6 +3,7 @@
 use anyhow::Result;
 use hb_book::{Book, Files};
 use hb_watch::Watcher;
+use maud::{Markup, PreEscaped, html};
 
 use crate::site::Site;
 use crate::stopwatch::Stopwatch;
@@ -10,7 +11,7 @@ use crate::{build, read_content};
 
 /// The live reload script. Each page polls its own file, so it reloads only when that file is
 /// rewritten.
-const SCRIPT: &str = "<script>{
+const SCRIPT: &str = "{
       const known = {};
       const look = async () => {
         const page = location.pathname;
@@ -22,11 +23,11 @@ const SCRIPT: &str = "<script>{
         else setTimeout(look, 250);
       };
       look();
-    }</script>";
+    }";
 
-/// Adds the live reload script to a page.
-pub fn inject(page: &str) -> String {
-    page.replacen("</body>", &format!("{SCRIPT}</body>"), 1)
+/// Returns the live reload script.
+pub fn script() -> Markup {
+    html! { script { (PreEscaped(SCRIPT)) } }
 }
 
 /// Writes the pages, then rewrites them whenever the content or the CSS changes. Errors are printed

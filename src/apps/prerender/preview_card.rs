@@ -1,7 +1,7 @@
 //! The link preview image: the book title, the chapter's number, title, and question, and a
 //! space-time diagram with a causal path through it.
 
-use crate::document::escape;
+use maud::html;
 
 /// The image width that link previews expect, in pixels.
 pub const WIDTH: u32 = 1200;
@@ -84,11 +84,10 @@ impl PreviewCard<'_> {
 }
 
 fn text_element(y: u32, size: u32, color: &str, weight: &str, text: &str) -> String {
-    format!(
-        "<text x=\"{MARGIN}\" y=\"{y}\" font-size=\"{size}\" font-weight=\"{weight}\" \
-         fill=\"{color}\">{}</text>",
-        escape(text)
-    )
+    let element = html! {
+        text x=(MARGIN) y=(y) font-size=(size) font-weight=(weight) fill=(color) { (text) }
+    };
+    element.into_string()
 }
 
 /// Wraps `text` into lines of at most `max_chars` characters. Longer words are not split.

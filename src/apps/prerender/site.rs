@@ -18,11 +18,12 @@ use hb_pages::search::SEARCH_WORKER;
 use hydration_context::SsrSharedContext;
 use leptos::prelude::*;
 use leptos_router::location::RequestUrl;
+use maud::{Markup, PreEscaped};
 
 use crate::csp::with_csp;
 use crate::data::{self, page_data, write_data};
 use crate::dependencies::Dependency;
-use crate::document::{document, static_document, with_meta, with_style};
+use crate::document::{Parts, Shell, with_meta};
 use crate::headers::headers;
 use crate::labs::RenderCache;
 use crate::offline::BuildMode;
@@ -46,7 +47,7 @@ pub struct Site<'a> {
     dir: &'a Path,
     mode: BuildMode,
     /// The contents of index.html, without its styles.
-    shell: String,
+    shell: Shell,
     /// The paths of the stylesheets that the shell linked, in order.
     sheets: Vec<String>,
     /// The bundles, or `None` if they aren't built.
@@ -59,7 +60,7 @@ pub struct Site<'a> {
 /// What pages need to know about the bundles, once those have their final names.
 struct LinkedBundles {
     /// The `<script>` element that starts the page bundle.
-    bootstrap: String,
+    bootstrap: Markup,
     /// The script that starts the labs bundle.
     labs: bundles::Script,
     /// The libraries from npm that the site includes.
@@ -113,7 +114,7 @@ impl<'a> Site<'a> {
             mode,
             sheets,
             bundles,
-            shell: web_manifest::inline_icon(&shell),
+            shell: Shell::parse(&web_manifest::inline_icon(&shell)?)?,
             site_url: SiteUrl::from_env()?,
             render_cache: RenderCache::default(),
         })
@@ -192,10 +193,14 @@ impl Pages<'_> {
         let Site { shell, bundles, .. } = self.site;
         let html = render(&self.shared_book, &head.path);
         let data = page_data(&self.book, head)?;
-        let page = document(shell, head, &self.preview(head, &head.path), &html, &data)?;
 
-        let start = bundles.as_ref().map_or("", |bundles| bundles.bootstrap.as_str());
-        self.write_document(head, &bootstrap::inject(&self.styles.inject(&page), start))
+        let bootstrap = bundles.as_ref().map(|bundles| bundles.bootstrap.clone());
+        let parts = Parts {
+            styles: self.styles.html(),
+            head_end: bootstrap.unwrap_or_default(),
+            ..self.common_parts(head, &head.path)
+        };
+        self.write_document(head, &shell.document(head, &parts, &html, &data))
     }
 
     fn write_whole_book(&self) -> Result<()> {
@@ -234,27 +239,36 @@ impl Pages<'_> {
         html: &str,
         style: &str,
     ) -> Result<()> {
-        let page =
-            static_document(&self.site.shell, head, &self.preview(head, preview_path), html)?;
-        self.write_document(head, &with_style(&self.styles.inject_static(&page), style)?)
+        let parts = Parts {
+            styles: self.styles.static_html(),
+            head_end: maud::html! { @if !style.is_empty() { style { (PreEscaped(style)) } } },
+            ..self.common_parts(head, preview_path)
+        };
+        self.write_document(head, &self.site.shell.static_document(head, &parts, html))
     }
 
-    /// Adds the head script and the Content-Security-Policy to a page and writes it.
+    /// Adds the Content-Security-Policy to a page and writes it.
     fn write_document(&self, head: &PageMeta, page: &str) -> Result<()> {
         let file = format!("{}index.html", head.path.trim_start_matches('/'));
-        let page = match self.site.mode {
-            BuildMode::Release => {
-                let files = data::files_for(&self.book, &head.path);
-                head_script::inject(page, &head.path, Some(&files))
-            }
-            BuildMode::Dev => head_script::inject(&live_reload::inject(page), &head.path, None),
-        };
-        write_atomic(self.site.dir, &file, with_csp(&page)?)
+        write_atomic(self.site.dir, &file, with_csp(page)?)
     }
 
-    fn preview(&self, head: &PageMeta, preview_path: &str) -> String {
+    /// Returns the scripts and the link preview, which every kind of page has.
+    fn common_parts(&self, head: &PageMeta, preview_path: &str) -> Parts {
         let image = self.previews.for_path(preview_path);
-        preview_tags(head, &image.file, &image.alt, self.site.site_url.as_ref())
+        let (offline_files, body_end) = match self.site.mode {
+            BuildMode::Release => {
+                (Some(data::files_for(&self.book, &head.path)), Markup::default())
+            }
+            BuildMode::Dev => (None, live_reload::script()),
+        };
+
+        Parts {
+            head_script: head_script::html(&head.path, offline_files.as_deref()),
+            preview: preview_tags(head, &image.file, &image.alt, self.site.site_url.as_ref()),
+            body_end,
+            ..Parts::default()
+        }
     }
 
     /// Writes the files for hosts, home screens, search engines, and link previews.

@@ -5,9 +5,9 @@ use std::env::VarError;
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use hb_pages::head::PageMeta;
+use maud::{Markup, PreEscaped, html};
 use url::Url;
 
-use crate::document::escape;
 use crate::preview_card;
 
 /// The environment variable that sets the URL: `SITE_ADDRESS=https://example.org/book/ make dist`.
@@ -52,13 +52,13 @@ impl SiteUrl {
 
     /// Returns the XML sitemap listing `paths`.
     pub fn sitemap<'a>(&self, paths: impl Iterator<Item = &'a str>) -> String {
-        let pages: String = paths
-            .map(|path| format!("  <url><loc>{}</loc></url>\n", escape(&self.join(path))))
-            .collect();
-        format!(
-            "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
-             <urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{pages}</urlset>\n"
-        )
+        let sitemap = html! {
+            (PreEscaped("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"))
+            urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9" {
+                @for path in paths { "\n  " url { loc { (self.join(path)) } } }
+            }
+        };
+        sitemap.into_string()
     }
 }
 
@@ -70,36 +70,25 @@ pub fn robots_txt(site_url: Option<&SiteUrl>) -> String {
 
 /// Returns the `<head>` tags for link previews. Without a site URL, the image URL is relative, like
 /// every other URL in the page.
-pub fn preview_tags(head: &PageMeta, card: &str, alt: &str, site_url: Option<&SiteUrl>) -> String {
+pub fn preview_tags(head: &PageMeta, card: &str, alt: &str, site_url: Option<&SiteUrl>) -> Markup {
     let image_url = site_url.map_or_else(|| card.to_owned(), |site_url| site_url.join(card));
     let kind = if head.path.starts_with("/chapter/") { "article" } else { "website" };
-    let width = preview_card::WIDTH.to_string();
-    let height = preview_card::HEIGHT.to_string();
-    let meta = |name: &str, content: &str| {
-        let key = if name.starts_with("og:") { "property" } else { "name" };
-        format!("<meta {key}=\"{name}\" content=\"{}\" />\n    ", escape(content))
-    };
 
-    let mut out = String::new();
-    if let Some(site_url) = site_url {
-        let page = site_url.join(&head.path);
-        out += &format!("<link rel=\"canonical\" href=\"{}\" />\n    ", escape(&page));
-        out += &meta("og:url", &page);
+    html! {
+        @if let Some(page) = site_url.map(|site_url| site_url.join(&head.path)) {
+            link rel="canonical" href=(page);
+            meta property="og:url" content=(page);
+        }
+        meta property="og:type" content=(kind);
+        meta property="og:site_name" content=(hb_pages::head::BOOK_TITLE);
+        meta property="og:title" content=(head.title);
+        meta property="og:description" content=(head.description);
+        meta property="og:image" content=(image_url);
+        meta property="og:image:width" content=(preview_card::WIDTH);
+        meta property="og:image:height" content=(preview_card::HEIGHT);
+        meta property="og:image:alt" content=(alt);
+        meta name="twitter:card" content="summary_large_image";
     }
-    for (name, content) in [
-        ("og:type", kind),
-        ("og:site_name", hb_pages::head::BOOK_TITLE),
-        ("og:title", &head.title),
-        ("og:description", &head.description),
-        ("og:image", &image_url),
-        ("og:image:width", &width),
-        ("og:image:height", &height),
-        ("og:image:alt", alt),
-        ("twitter:card", "summary_large_image"),
-    ] {
-        out += &meta(name, content);
-    }
-    out.trim_end().to_owned()
 }
 
 #[cfg(test)]
@@ -149,7 +138,7 @@ mod tests {
 
     #[test]
     fn omits_absolute_urls_without_site_url() {
-        let html = preview_tags(&head(), "card/x.png", "A", None);
+        let html = preview_tags(&head(), "card/x.png", "A", None).into_string();
         assert!(!html.contains("canonical") && !html.contains("og:url") && !html.contains("://"));
         assert!(html.contains("property=\"og:image\" content=\"card/x.png\""));
         assert!(!robots_txt(None).contains("Sitemap"));
@@ -157,7 +146,7 @@ mod tests {
 
     #[test]
     fn uses_absolute_urls_with_site_url() {
-        let html = preview_tags(&head(), "card/x.png", "A", Some(&site_url()));
+        let html = preview_tags(&head(), "card/x.png", "A", Some(&site_url())).into_string();
         assert!(html.contains("rel=\"canonical\" href=\"https://example.org/book/chapter/x/\""));
         assert!(html.contains("content=\"https://example.org/book/card/x.png\""));
         assert!(
@@ -167,7 +156,7 @@ mod tests {
 
     #[test]
     fn escapes_title_in_preview() {
-        let html = preview_tags(&head(), "card/x.png", "A", None);
-        assert!(html.contains("content=\"A &quot;&lt;b>&quot; · Book\""), "{html}");
+        let html = preview_tags(&head(), "card/x.png", "A", None).into_string();
+        assert!(html.contains("content=\"A &quot;&lt;b&gt;&quot; · Book\""), "{html}");
     }
 }

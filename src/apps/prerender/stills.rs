@@ -87,16 +87,19 @@ fn page(lesson: &str, styles: &Styles) -> String {
     let page = html! {
         (DOCTYPE)
         meta charset="utf-8";
-        (PreEscaped(style::PLACEHOLDER))
+        (styles.static_html())
         style { "html { scrollbar-width: none; }" }
         main.lesson-page { .lab-frame { .lab-mount data-ready { (PreEscaped(lesson)) } } }
     };
-    let page = styles.inject_static(&page.into_string());
 
     // A browser can't check the hash of a local file, and no script will enable the controls.
-    hb_book::html::edit(&page, "link, fieldset, .stepper, [data-parameter]", |element| {
-        element.remove_attribute("integrity");
-        element.remove_attribute("disabled");
-        Ok(())
-    })
+    hb_book::html::edit(
+        &page.into_string(),
+        "link, fieldset, .stepper, [data-parameter]",
+        |element| {
+            element.remove_attribute("integrity");
+            element.remove_attribute("disabled");
+            Ok(())
+        },
+    )
 }

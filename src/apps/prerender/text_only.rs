@@ -7,6 +7,8 @@ use anyhow::{Context as _, Result};
 use hb_book::html;
 use lol_html::html_content::ContentType;
 
+use crate::document::edit_first;
+
 /// Replaces the notice that index.html shows when WebAssembly can't run.
 const BUILDING_MESSAGE: &str = "The labs are still building. You can read all the text \
     and see a static diagram of each lab. This page will reload when they’re ready.";
@@ -18,16 +20,16 @@ const BUILDING_MESSAGE: &str = "The labs are still building. You can read all th
 pub fn shell() -> Result<String> {
     let source = fs::read_to_string(crate::source_path("index.html"))
         .context("index.html could not be read")?;
-    Ok(without_bundles(&source))
+    without_bundles(&source)
 }
 
-fn without_bundles(page: &str) -> String {
+fn without_bundles(page: &str) -> Result<String> {
     let page = html::remove(page, "link[rel=rust]");
-    let page = html::edit(&page, ".unsupported-wasm", |notice| {
+    let page = edit_first(&page, ".unsupported-wasm", |notice| {
         notice.set_inner_content(BUILDING_MESSAGE, ContentType::Text);
         Ok(())
-    });
-    page.replacen("<html ", "<html data-unsupported=\"bundles\" ", 1)
+    })?;
+    edit_first(&page, "html", |root| Ok(root.set_attribute("data-unsupported", "bundles")?))
 }
 
 #[cfg(test)]
@@ -36,7 +38,7 @@ mod tests {
 
     #[test]
     fn drops_bundles_and_shows_notice() {
-        let page = without_bundles(include_str!("../../../index.html"));
+        let page = without_bundles(include_str!("../../../index.html")).unwrap();
         assert!(!page.contains("data-trunk"), "{page}");
         assert!(page.contains(BUILDING_MESSAGE) && !page.contains("support WebAssembly"));
     }

@@ -8,6 +8,7 @@ use base64::engine::general_purpose::STANDARD;
 use hb_book::{Contents, Files};
 use serde_json::json;
 
+use crate::document::edit_first;
 use crate::site::write_atomic;
 
 const ICON: &str = include_str!("../../../style/icons/icon.svg");
@@ -19,9 +20,12 @@ pub const MANIFEST: &str = "manifest.webmanifest";
 
 /// Inlines the favicon as a data URL. Browsers would otherwise request it before first paint,
 /// competing with the text for bandwidth.
-pub fn inline_icon(page: &str) -> String {
-    let icon = format!("\"data:image/svg+xml;base64,{}\"", STANDARD.encode(ICON));
-    page.replacen("\"./icon.svg\"", &icon, 1)
+///
+/// # Errors
+/// Returns an error if the page has no favicon.
+pub fn inline_icon(page: &str) -> Result<String> {
+    let icon = format!("data:image/svg+xml;base64,{}", STANDARD.encode(ICON));
+    edit_first(page, "link[rel=icon]", |link| Ok(link.set_attribute("href", &icon)?))
 }
 
 /// Writes the manifest and the icons, whose PNG files are exports of `icon.svg`. All URLs are
@@ -75,7 +79,7 @@ mod tests {
 
     #[test]
     fn inlines_favicon() {
-        let page = inline_icon(include_str!("../../../index.html"));
+        let page = inline_icon(include_str!("../../../index.html")).unwrap();
         assert!(page.contains("rel=\"icon\" href=\"data:image/svg+xml;"), "{page}");
     }
 

@@ -11,6 +11,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
+use maud::{Markup, PreEscaped, html};
 
 use crate::bootstrap::AFTER_FIRST_PAINT;
 use crate::digest;
@@ -56,15 +57,15 @@ impl Fonts {
     }
 
     /// Returns the HTML that loads the fonts. With scripting disabled, the rules apply immediately.
-    pub fn loader_html(&self) -> String {
+    pub fn loader_html(&self) -> Markup {
         let lines = SCRIPT.lines().map(str::trim);
         let lines = lines.filter(|line| !line.is_empty() && !line.starts_with("//"));
-        format!(
-            "<style id=\"faces\" media=\"(scripting: none)\">{}</style>\n    \
-             <script>({})({AFTER_FIRST_PAINT})</script>\n    ",
-            self.rules,
-            lines.collect::<Vec<_>>().join("\n")
-        )
+        let loader = lines.collect::<Vec<_>>().join("\n");
+
+        html! {
+            style #faces media="(scripting: none)" { (PreEscaped(&self.rules)) }
+            script { "(" (PreEscaped(loader)) ")(" (PreEscaped(AFTER_FIRST_PAINT)) ")" }
+        }
     }
 }
 
@@ -99,7 +100,7 @@ mod tests {
         let name = fonts.rules.split(['(', ')']).nth(1).unwrap();
         assert!(name.starts_with("font-literata-"), "{name}");
         assert!(fonts.rules.ends_with(" format(x)}"), "{}", fonts.rules);
-        assert!(fonts.loader_html().contains(name));
+        assert!(fonts.loader_html().into_string().contains(name));
         assert!(dir.join(name).is_file());
         fs::remove_dir_all(dir).unwrap();
     }

@@ -9,6 +9,7 @@ use anyhow::{Context as _, Result};
 use cssparser::{Parser, ParserInput, Token};
 use hb_book::{Files, html};
 use lol_html::html_content::ContentType;
+use maud::{Markup, PreEscaped};
 
 use self::fonts::Fonts;
 use crate::digest;
@@ -22,7 +23,7 @@ pub struct Styles {
     /// The font rules, which are inlined in every page and left out of the stylesheet.
     fonts: Fonts,
     /// The `<link>` to the combined stylesheet.
-    link: String,
+    link: Markup,
 }
 
 impl Styles {
@@ -39,19 +40,18 @@ impl Styles {
         fs::write(dir.join(&file), combined)
             .with_context(|| format!("{file} could not be written"))?;
 
-        let link = format!("<link rel=\"stylesheet\" href=\"{file}\" integrity=\"{hash}\" />");
+        let link = maud::html! { link rel="stylesheet" href=(file) integrity=(hash); };
         Ok(Self { fonts, link })
     }
 
-    /// Adds the stylesheet and the font loader to a page.
-    pub fn inject(&self, page: &str) -> String {
-        page.replacen(PLACEHOLDER, &(self.fonts.loader_html() + &self.link), 1)
+    /// Returns the font loader and the link to the stylesheet.
+    pub fn html(&self) -> Markup {
+        maud::html! { (self.fonts.loader_html()) (self.link) }
     }
 
-    /// Adds the stylesheet and plain font rules to a page that doesn't run the app.
-    pub fn inject_static(&self, page: &str) -> String {
-        let html = format!("<style>{}</style>{}", self.fonts.rules, self.link);
-        page.replacen(PLACEHOLDER, &html, 1)
+    /// Returns plain font rules and the link, for a page that doesn't run the app.
+    pub fn static_html(&self) -> Markup {
+        maud::html! { style { (PreEscaped(&self.fonts.rules)) } (self.link) }
     }
 }
 
@@ -168,10 +168,11 @@ mod tests {
             .to_owned();
         let styles = Styles::write(&read(&take_links(&mut shell)).unwrap(), &dir).unwrap();
 
-        let names = html::attributes(&styles.link, "link", "href");
+        assert_eq!(shell, PLACEHOLDER);
+        let names = html::attributes(&styles.link.0, "link", "href");
         let css = fs::read_to_string(dir.join(&names[0])).unwrap();
         assert!(css.find(".isolation{").unwrap() < css.find(".book-chapter").unwrap());
-        for page in [styles.inject(&shell), styles.inject_static(&shell)] {
+        for page in [styles.html(), styles.static_html()].map(Markup::into_string) {
             assert_eq!(page.matches("<link ").count(), 1, "{page}");
             assert!(page.contains(&digest::sha256(css.as_bytes())));
         }

@@ -1,6 +1,7 @@
 //! Renders a chapter for the single-page book, with its collapsed content expanded below it.
 
 use hb_book::Catalog as _;
+use hb_book::html::edit;
 use hb_book::{
     Chapter, Exercise, LabBlock, LiveFigure, Predict, Question, Quiz, Segment, WorkedDesign,
 };
@@ -10,44 +11,51 @@ use hb_labs::catalog::Labs;
 use hb_pages::layout::chapter_url;
 use hb_pages::questions::level_label;
 use hb_pages::text;
+use maud::{Markup, PreEscaped, html};
 
-use super::escape;
 use super::single_page::{SinglePage, id, link, without_controls};
 
 /// Renders a chapter, with `preamble` above its title.
-pub fn html(page: &SinglePage, chapter: &Chapter, preamble: &str) -> String {
+pub fn html(page: &SinglePage, chapter: &Chapter, preamble: Option<&Markup>) -> Markup {
     let card = &chapter.card;
     let url = chapter_url(&card.slug);
     let mut renderer =
         SegmentRenderer { number: Some(card.number), slug: &card.slug, url, answers: Vec::new() };
-    let text: String = chapter.segments.iter().map(|segment| renderer.segment(segment)).collect();
-    let questions: String = chapter.questions.iter().map(question_html).collect();
+    let notes = edit(chapter.notes.as_str(), "h2", |heading| Ok(heading.set_tag_name("h3")?));
 
-    let body = format!(
-        "{text}<aside class=\"callout callout-insight\">\
-         <p class=\"callout-title\">Key takeaway</p><p>{}</p></aside>\
-         {}<section class=\"questions\"><h3 id=\"questions\">Interview questions</h3>\
-         {questions}</section>\
-         <div class=\"notes\">{}</div>",
-        chapter.insight.as_str(),
-        renderer.answers(),
-        chapter.notes.as_str().replace("<h2>", "<h3>").replace("</h2>", "</h3>"),
-    );
+    let body = html! {
+        @for segment in &chapter.segments { (renderer.segment(segment)) }
+        aside.callout.callout-insight {
+            p.callout-title { "Key takeaway" }
+            p { (raw(&chapter.insight)) }
+        }
+        (renderer.answers())
+        section.questions {
+            h3 #questions { "Interview questions" }
+            @for question in &chapter.questions { (question_html(question)) }
+        }
+        div.notes { (PreEscaped(notes)) }
+    };
 
-    format!(
-        "<article class=\"book-chapter chapter-text\" id=\"{}\">{preamble}\
-         <header class=\"chapter-head\"><p class=\"chapter-number\">Chapter {}</p>\
-         <h2>{}</h2><p class=\"lead\">{}</p></header>{}</article>",
-        card.slug,
-        card.number,
-        escape(&card.title),
-        escape(&card.question),
-        page.rewrite(&card.slug, &body)
-    )
+    html! {
+        article.book-chapter.chapter-text id=(card.slug) {
+            @if let Some(preamble) = preamble { (preamble) }
+            header.chapter-head {
+                p.chapter-number { "Chapter " (card.number) }
+                h2 { (card.title) }
+                p.lead { (card.question) }
+            }
+            (PreEscaped(page.rewrite(&card.slug, &body.into_string())))
+        }
+    }
 }
 
 /// Renders a worked design whose figures have been rendered, with `preamble` above its title.
-pub fn worked_design(page: &SinglePage, worked_design: &WorkedDesign, preamble: &str) -> String {
+pub fn worked_design(
+    page: &SinglePage,
+    worked_design: &WorkedDesign,
+    preamble: Option<&Markup>,
+) -> Markup {
     let card = &worked_design.page.card;
     let mut renderer = SegmentRenderer {
         number: None,
@@ -55,27 +63,32 @@ pub fn worked_design(page: &SinglePage, worked_design: &WorkedDesign, preamble: 
         url: worked_design.url(),
         answers: Vec::new(),
     };
-    let text: String =
-        worked_design.segments.iter().map(|segment| renderer.segment(segment)).collect();
+    let text = html! { @for segment in &worked_design.segments { (renderer.segment(segment)) } };
+    let text =
+        edit(&text.into_string(), "details", |details| Ok(details.set_attribute("open", "")?));
 
-    format!(
-        "<article class=\"book-chapter chapter-text\" id=\"{}\">{preamble}\
-         <header class=\"chapter-head\"><h2>{}</h2><p class=\"lead\">{}</p></header>{}</article>",
-        card.slug,
-        escape(&card.title),
-        escape(&card.description),
-        page.rewrite(&card.slug, &text.replace("<details ", "<details open "))
-    )
+    html! {
+        article.book-chapter.chapter-text id=(card.slug) {
+            @if let Some(preamble) = preamble { (preamble) }
+            header.chapter-head { h2 { (card.title) } p.lead { (card.description) } }
+            (PreEscaped(page.rewrite(&card.slug, &text)))
+        }
+    }
+}
+
+/// Includes the book's compiled HTML in a template without escaping it again.
+fn raw(html: &hb_book::Markup) -> PreEscaped<&str> {
+    PreEscaped(html.as_str())
 }
 
 /// Renders a link to a lab, which can't be shown in print.
-fn lab_html(block: &LabBlock) -> String {
+fn lab_html(block: &LabBlock) -> Markup {
     let url = lab_url(&block.lab);
-    format!(
-        "<p id=\"lab-{}\" class=\"print-summary-link\">Lab: \
-         <a href=\"{url}\"><span class=\"address\">{url}</span></a></p>",
-        block.lab
-    )
+    html! {
+        p.print-summary-link id={ "lab-" (block.lab) } {
+            "Lab: " a href=(url) { span.address { (url) } }
+        }
+    }
 }
 
 /// Renders segments in order. It numbers the quizzes and predictions, and collects their answers
@@ -87,36 +100,36 @@ struct SegmentRenderer<'a> {
     /// The URL of the interactive page.
     url: String,
     /// The HTML of each answer.
-    answers: Vec<String>,
+    answers: Vec<Markup>,
 }
 
 impl SegmentRenderer<'_> {
-    fn segment(&mut self, segment: &Segment) -> String {
+    fn segment(&mut self, segment: &Segment) -> Markup {
         match segment {
-            Segment::Html(text) => format!("<div class=\"prose\">{}</div>", text.as_str()),
+            Segment::Html(text) => html! { div.prose { (raw(text)) } },
             Segment::Lab(lab) => lab_html(lab),
             Segment::Live(figure) => self.live(figure),
-            Segment::Simulation(figure) => format!(
-                "<figure class=\"simulation\" id=\"{}\"><figcaption>{}</figcaption>{}</figure>",
-                figure.id,
-                figure.caption.as_str(),
-                without_controls(figure.html.as_str())
-            ),
+            Segment::Simulation(figure) => html! {
+                figure.simulation id=(figure.id) {
+                    figcaption { (raw(&figure.caption)) }
+                    (PreEscaped(without_controls(figure.html.as_str())))
+                }
+            },
             Segment::Quiz(quiz) => self.quiz(quiz),
             Segment::Predict(predict) => self.predict(predict),
             Segment::Exercise(exercise) => exercise_html(exercise),
         }
     }
 
-    fn live(&self, figure: &LiveFigure) -> String {
+    fn live(&self, figure: &LiveFigure) -> Markup {
         let config = text::figure_config(figure);
         let caption = figure.caption.as_str();
         let html = render::to_print_html(&figure.lab, &figure.run, config, &self.url, caption);
-        format!("<div id=\"{}\">{}</div>", figure.id, without_controls(&html))
+        html! { div id=(figure.id) { (PreEscaped(without_controls(&html))) } }
     }
 
     /// Records an answer and returns the task's number, such as `2.3`.
-    fn add_answer(&mut self, task: &str, answer: &str) -> String {
+    fn add_answer(&mut self, task: &str, answer: &Markup) -> String {
         let position = self.answers.len() + 1;
         let name = match self.number {
             Some(chapter) => format!("{chapter}.{position}"),
@@ -124,21 +137,26 @@ impl SegmentRenderer<'_> {
         };
 
         let back = link(&id(self.slug, task));
-        self.answers.push(format!(
-            "<div class=\"book-answer\" id=\"{task}-answer\">\
-             <p class=\"block-title\"><a href=\"{back}\">{name}</a></p>{answer}</div>"
-        ));
+        self.answers.push(html! {
+            div.book-answer id={ (task) "-answer" } {
+                p.block-title { a href=(back) { (name) } }
+                (answer)
+            }
+        });
         name
     }
 
-    fn quiz(&mut self, quiz: &Quiz) -> String {
-        let explanations = quiz.options.iter().zip('a'..).map(|(option, letter)| {
-            let verdict = if option.is_correct { "Correct." } else { "Not quite." };
-            let class = if option.is_correct { " class=\"is-right\"" } else { "" };
-            let explanation = option.explanation.as_str();
-            format!("<li{class}><p><strong>{letter}) {verdict}</strong></p> {explanation}</li>")
-        });
-        let answer = format!("<ul>{}</ul>", explanations.collect::<String>());
+    fn quiz(&mut self, quiz: &Quiz) -> Markup {
+        let answer = html! {
+            ul {
+                @for (option, letter) in quiz.options.iter().zip('a'..) {
+                    @let verdict = if option.is_correct { "Correct." } else { "Not quite." };
+                    li class=[option.is_correct.then_some("is-right")] {
+                        p { strong { (letter) ") " (verdict) } } " " (raw(&option.explanation))
+                    }
+                }
+            }
+        };
 
         let task = Task {
             class: "quiz",
@@ -151,21 +169,18 @@ impl SegmentRenderer<'_> {
         task.html(self.slug, &name)
     }
 
-    fn predict(&mut self, predict: &Predict) -> String {
+    fn predict(&mut self, predict: &Predict) -> Markup {
         // Compiling the chapter has already reported a metric that can't be measured.
         let measured = Labs.metric(&predict.lab, &predict.run, &predict.metric);
-        let options = predict.options.iter().zip('a'..);
-        let correct: String = options
-            .filter(|(option, _)| measured.as_ref().is_ok_and(|value| option.value == *value))
-            .map(|(_, letter)| {
-                format!("<p><strong>{letter})</strong> This is what happens in the simulation.</p>")
-            })
-            .collect();
-        let run = match predict.url.as_str() {
-            "" => String::new(),
-            url => run_link("Watch the run", url),
+        let answer = html! {
+            @for (option, letter) in predict.options.iter().zip('a'..) {
+                @if measured.as_ref().is_ok_and(|value| option.value == *value) {
+                    p { strong { (letter) ")" } " This is what happens in the simulation." }
+                }
+            }
+            (raw(&predict.explanation))
+            @if !predict.url.is_empty() { (run_link("Watch the run", &predict.url)) }
         };
-        let answer = format!("{correct}{}{run}", predict.explanation.as_str());
 
         let task = Task {
             class: "predict",
@@ -178,14 +193,15 @@ impl SegmentRenderer<'_> {
         task.html(self.slug, &name)
     }
 
-    fn answers(&self) -> String {
-        if self.answers.is_empty() {
-            return String::new();
+    fn answers(&self) -> Markup {
+        html! {
+            @if !self.answers.is_empty() {
+                section.book-answers {
+                    h3 #answers { "Answers" }
+                    @for answer in &self.answers { (answer) }
+                }
+            }
         }
-        format!(
-            "<section class=\"book-answers\"><h3 id=\"answers\">Answers</h3>{}</section>",
-            self.answers.concat()
-        )
     }
 }
 
@@ -202,68 +218,56 @@ struct Task<'a> {
 
 impl Task<'_> {
     /// Renders the task in the chapter `slug`. Its `name`, such as `2.3`, links to the answer.
-    fn html(&self, slug: &str, name: &str) -> String {
+    fn html(&self, slug: &str, name: &str) -> Markup {
         let Self { class, title, id: task, prompt, options } = self;
-        let options: String = options.iter().map(|text| format!("<li>{text}</li>")).collect();
         let answer = link(&id(slug, &format!("{task}-answer")));
 
-        format!(
-            "<section class=\"{class}\" id=\"{task}\" aria-label=\"{title}\">\
-             <p class=\"block-title\">{title} <a href=\"{answer}\">{name}</a></p>\
-             {prompt}<ol class=\"book-options\">{options}</ol></section>"
-        )
+        html! {
+            section class=(class) id=(task) aria-label=(title) {
+                p.block-title { (title) " " a href=(answer) { (name) } }
+                (PreEscaped(prompt))
+                ol.book-options { @for option in options { li { (PreEscaped(option)) } } }
+            }
+        }
     }
 }
 
 /// Renders a link to a run, with its URL spelled out for print.
-fn run_link(label: &str, url: &str) -> String {
-    let url = escape(url);
-    format!(
-        "<p class=\"print-summary-link\">{label}: \
-         <a class=\"run-link\" href=\"{url}\"><span class=\"address\">{url}</span></a></p>"
-    )
+fn run_link(label: &str, url: &str) -> Markup {
+    html! {
+        p.print-summary-link { (label) ": " a.run-link href=(url) { span.address { (url) } } }
+    }
 }
 
-fn exercise_html(exercise: &Exercise) -> String {
-    format!(
-        "<section class=\"exercise\" id=\"{}\" aria-label=\"Exercise\">\
-         <p class=\"block-title\">Exercise</p><div class=\"prose\">{}</div>\
-         <div class=\"prose book-solution\"><p class=\"block-title\">Solution</p>{}</div>\
-         </section>",
-        exercise.id,
-        exercise.task.as_str(),
-        exercise.solution.as_str()
-    )
+fn exercise_html(exercise: &Exercise) -> Markup {
+    html! {
+        section.exercise id=(exercise.id) aria-label="Exercise" {
+            p.block-title { "Exercise" }
+            div.prose { (raw(&exercise.task)) }
+            div.prose.book-solution { p.block-title { "Solution" } (raw(&exercise.solution)) }
+        }
+    }
 }
 
-fn question_html(question: &Question) -> String {
-    let follow_ups: String = question
-        .follow_ups
-        .iter()
-        .map(|follow_up| {
-            format!(
-                "<li><p><em>{}</em></p><p>{}</p></li>",
-                follow_up.prompt.as_str(),
-                follow_up.answer.as_str()
-            )
-        })
-        .collect();
-    let details: String = question
-        .details()
-        .map(|(heading, text)| format!("<h4>{heading}</h4>{}", text.as_str()))
-        .collect();
-    let demo = question.demo.as_ref().map(|url| run_link("See it in the lab", url));
-
-    format!(
-        "<div class=\"question\" id=\"{}\"><div class=\"question-text\">\
-         <p class=\"block-title\">{}</p>{}</div>\
-         <div class=\"answer\"><h4>Short answer</h4>{}{}{details}\
-         <h4>Follow-up questions</h4><ul>{follow_ups}</ul>{}</div></div>",
-        question.id,
-        level_label(question.level),
-        question.prompt.as_str(),
-        question.short.as_str(),
-        question.table.as_str(),
-        demo.unwrap_or_default()
-    )
+fn question_html(question: &Question) -> Markup {
+    html! {
+        div.question id=(question.id) {
+            div.question-text {
+                p.block-title { (level_label(question.level)) }
+                (raw(&question.prompt))
+            }
+            div.answer {
+                h4 { "Short answer" }
+                (raw(&question.short)) (raw(&question.table))
+                @for (heading, text) in question.details() { h4 { (heading) } (raw(text)) }
+                h4 { "Follow-up questions" }
+                ul {
+                    @for follow_up in &question.follow_ups {
+                        li { p { em { (raw(&follow_up.prompt)) } } p { (raw(&follow_up.answer)) } }
+                    }
+                }
+                @if let Some(url) = &question.demo { (run_link("See it in the lab", url)) }
+            }
+        }
+    }
 }

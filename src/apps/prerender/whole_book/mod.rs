@@ -9,8 +9,9 @@ use std::collections::BTreeSet;
 use hb_book::{Book, Chapter, Source};
 use hb_pages::head::{BOOK_TITLE, PageMeta};
 use hb_pages::layout::roman_numeral;
+use maud::{Markup, PreEscaped, html};
 
-use crate::document::{escape, static_header};
+use crate::document::static_header;
 use crate::site_url::SiteUrl;
 use single_page::{PATH, SinglePage, id, link};
 
@@ -35,24 +36,25 @@ pub fn html(book: &Book, site_url: Option<&SiteUrl>) -> String {
         sources: (1..).zip(&sources).map(|(number, source)| (source.key.clone(), number)).collect(),
     };
 
-    let html = [
-        title_page(book, site_url),
-        table_of_contents(book),
-        parts(&page, book),
-        worked_designs(&page, book),
-        glossary(&page, book),
-        source_list(&sources),
-    ]
-    .concat();
-
-    let header = static_header();
-    format!(
-        "<a class=\"skip\" href=\"{PATH}#main\">Skip to content</a>\
-         {header}\
-         <main id=\"main\" class=\"whole-book\" tabindex=\"-1\">{html}</main>\
-         <footer class=\"site-footer\"><p>Text under CC BY 4.0, code under MIT or Apache 2.0. \
-         <a href=\"about/\">About this book</a></p></footer>"
-    )
+    let body = html! {
+        a.skip href={ (PATH) "#main" } { "Skip to content" }
+        (static_header())
+        main #main .whole-book tabindex="-1" {
+            (title_page(book, site_url))
+            (table_of_contents(book))
+            (parts(&page, book))
+            (worked_designs(&page, book))
+            (glossary(&page, book))
+            (source_list(&sources))
+        }
+        footer.site-footer {
+            p {
+                "Text under CC BY 4.0, code under MIT or Apache 2.0. "
+                a href="about/" { "About this book" }
+            }
+        }
+    };
+    body.into_string()
 }
 
 /// Returns print CSS that puts each chapter's title in the running header of its pages.
@@ -95,146 +97,126 @@ fn sources(book: &Book) -> Vec<Source> {
 }
 
 /// Renders the chapters, with each part's heading above its first chapter.
-fn parts(page: &SinglePage, book: &Book) -> String {
-    let mut html = String::new();
-    for part in &book.contents.parts {
-        let heading = format!(
-            "<p class=\"book-part\" id=\"part-{}\">Part {} · {}</p>",
-            part.number,
-            roman_numeral(part.number),
-            escape(&part.title)
-        );
-
-        let chapters = book.chapters.iter().filter(|chapter| chapter.card.part == part.number);
-        for (index, chapter) in chapters.enumerate() {
-            let preamble = if index == 0 { heading.as_str() } else { "" };
-            html.push_str(&chapter::html(page, chapter, preamble));
+fn parts(page: &SinglePage, book: &Book) -> Markup {
+    html! {
+        @for part in &book.contents.parts {
+            @let heading = html! {
+                p.book-part id={ "part-" (part.number) } {
+                    "Part " (roman_numeral(part.number)) " · " (part.title)
+                }
+            };
+            @for (index, chapter) in chapters_in(book, part.number).enumerate() {
+                (chapter::html(page, chapter, (index == 0).then_some(&heading)))
+            }
         }
     }
-    html
+}
+
+fn chapters_in(book: &Book, part: u8) -> impl Iterator<Item = &Chapter> {
+    book.chapters.iter().filter(move |chapter| chapter.card.part == part)
 }
 
 /// Renders the worked designs, with a heading above the first.
-fn worked_designs(page: &SinglePage, book: &Book) -> String {
-    let mut html = String::new();
-    for (index, worked_design) in book.worked_designs.iter().enumerate() {
-        let preamble = if index == 0 { "<p class=\"book-part\">Worked designs</p>" } else { "" };
-        html.push_str(&chapter::worked_design(page, worked_design, preamble));
+fn worked_designs(page: &SinglePage, book: &Book) -> Markup {
+    let heading = html! { p.book-part { "Worked designs" } };
+    html! {
+        @for (index, design) in book.worked_designs.iter().enumerate() {
+            (chapter::worked_design(page, design, (index == 0).then_some(&heading)))
+        }
     }
-    html
 }
 
-fn title_page(book: &Book, site_url: Option<&SiteUrl>) -> String {
+fn title_page(book: &Book, site_url: Option<&SiteUrl>) -> Markup {
     let contents = &book.contents;
     let root = match site_url {
-        Some(site_url) => escape(&site_url.join("")),
+        Some(site_url) => site_url.join(""),
         None => "the root of this site".to_owned(),
     };
-    format!(
-        "<header class=\"book-title\"><h1>{}</h1><p class=\"lead\">{}</p>\
-         <p>{} chapters. Labs appear as static diagrams. Each lists the path of its interactive \
-         version, relative to {root}. Answers to quizzes are at the end of each chapter, and each \
-         exercise is followed by its solution.</p></header>",
-        escape(&contents.title),
-        escape(&contents.subtitle),
-        contents.chapters.len()
-    )
+    html! {
+        header.book-title {
+            h1 { (contents.title) }
+            p.lead { (contents.subtitle) }
+            p {
+                (contents.chapters.len()) " chapters. Labs appear as static diagrams. Each lists "
+                "the path of its interactive version, relative to " (root) ". Answers to quizzes "
+                "are at the end of each chapter, and each exercise is followed by its solution."
+            }
+        }
+    }
 }
 
-fn table_of_contents(book: &Book) -> String {
-    let mut html = String::from(
-        "<nav class=\"book-contents\" aria-label=\"Contents\"><h2 id=\"contents\">Contents</h2>",
-    );
-
-    for part in &book.contents.parts {
-        let chapters: Vec<_> =
-            book.chapters.iter().filter(|chapter| chapter.card.part == part.number).collect();
-        if chapters.is_empty() {
-            continue;
+fn table_of_contents(book: &Book) -> Markup {
+    html! {
+        nav.book-contents aria-label="Contents" {
+            h2 #contents { "Contents" }
+            @for part in &book.contents.parts {
+                @let chapters = Vec::from_iter(chapters_in(book, part.number));
+                @if !chapters.is_empty() {
+                    h3 { "Part " (roman_numeral(part.number)) " · " (part.title) }
+                    ol { @for chapter in chapters { (contents_entry(chapter)) } }
+                }
+            }
+            h3 { "Worked designs" }
+            ul {
+                @for design in &book.worked_designs {
+                    li { a href=(link(&design.page.card.slug)) { (design.page.card.title) } }
+                }
+            }
+            p {
+                a href=(link("glossary")) { "Glossary" } " · "
+                a href=(link("sources")) { "Sources" }
+            }
         }
-
-        let heading = format!("Part {} · {}", roman_numeral(part.number), escape(&part.title));
-        html.push_str(&format!("<h3>{heading}</h3><ol>"));
-        html.extend(chapters.into_iter().map(contents_entry));
-        html.push_str("</ol>");
     }
-
-    let worked_designs = book.worked_designs.iter().map(|worked_design| {
-        let card = &worked_design.page.card;
-        format!("<li><a href=\"{}\">{}</a></li>", link(&card.slug), escape(&card.title))
-    });
-    html.push_str(&format!(
-        "<h3>Worked designs</h3><ul>{}</ul>",
-        worked_designs.collect::<String>()
-    ));
-
-    let glossary = link("glossary");
-    let sources = link("sources");
-    html + &format!(
-        "<p><a href=\"{glossary}\">Glossary</a> · <a href=\"{sources}\">Sources</a></p></nav>"
-    )
 }
 
 /// Renders a chapter's entry in the table of contents, with a link to each of its sections.
-fn contents_entry(chapter: &Chapter) -> String {
+fn contents_entry(chapter: &Chapter) -> Markup {
     let card = &chapter.card;
     let headings = chapter.outline.iter().filter(|heading| heading.is_section());
-    let sections: Vec<_> = headings
-        .map(|heading| {
-            let href = link(&id(&card.slug, &heading.id));
-            format!("<a href=\"{href}\">{}</a>", escape(&heading.text))
-        })
-        .collect();
-
-    format!(
-        "<li value=\"{}\"><a href=\"{}\">{}</a><p>{}</p></li>",
-        card.number,
-        link(&card.slug),
-        escape(&card.title),
-        sections.join(" · ")
-    )
+    html! {
+        li value=(card.number) {
+            a href=(link(&card.slug)) { (card.title) }
+            p {
+                @for (index, heading) in headings.enumerate() {
+                    @if index > 0 { " · " }
+                    a href=(link(&id(&card.slug, &heading.id))) { (heading.text) }
+                }
+            }
+        }
+    }
 }
 
-fn glossary(page: &SinglePage, book: &Book) -> String {
-    let entries: String = book
-        .glossary
-        .iter()
-        .map(|entry| {
-            format!(
-                "<div class=\"glossary-entry\" id=\"{}\">\
-                 <dt><a href=\"{}\">{}</a></dt><dd>{}</dd></div>",
-                id("glossary", &entry.id),
-                link(&id(&entry.chapter, &entry.id)),
-                escape(&entry.term),
-                // The entry's content also appears in its chapter, so its IDs need their own
-                // prefix.
-                page.rewrite("glossary", entry.text.as_str())
-            )
-        })
-        .collect();
-    format!(
-        "<section class=\"book-end glossary\" id=\"glossary\"><h2>Glossary</h2>\
-         <dl>{entries}</dl></section>"
-    )
+fn glossary(page: &SinglePage, book: &Book) -> Markup {
+    html! {
+        section.book-end.glossary #glossary {
+            h2 { "Glossary" }
+            dl {
+                @for entry in &book.glossary {
+                    div.glossary-entry id=(id("glossary", &entry.id)) {
+                        dt { a href=(link(&id(&entry.chapter, &entry.id))) { (entry.term) } }
+                        // The text also appears in its chapter, so its IDs need their own prefix.
+                        dd { (PreEscaped(page.rewrite("glossary", entry.text.as_str()))) }
+                    }
+                }
+            }
+        }
+    }
 }
 
-fn source_list(sources: &[Source]) -> String {
-    let lines: String = (1..)
-        .zip(sources)
-        .map(|(number, source)| {
-            format!(
-                "<li id=\"{}\" value=\"{number}\">{}: \
-                 <a href=\"{}\" rel=\"noopener\"><cite>{}</cite></a>. {}.</li>",
-                id("source", &source.key),
-                escape(&source.authors),
-                escape(&source.url),
-                escape(&source.title),
-                escape(&source.publication())
-            )
-        })
-        .collect();
-    format!(
-        "<section class=\"book-end sources\" id=\"sources\"><h2>Sources</h2>\
-         <ol>{lines}</ol></section>"
-    )
+fn source_list(sources: &[Source]) -> Markup {
+    html! {
+        section.book-end.sources #sources {
+            h2 { "Sources" }
+            ol {
+                @for (index, source) in sources.iter().enumerate() {
+                    li id=(id("source", &source.key)) value=(index + 1) {
+                        (source.authors) ": "
+                        a href=(source.url) rel="noopener" { cite { (source.title) } }
+                        ". " (source.publication()) "."
+                    }
+                }
+            }
+        }
+    }
 }
