@@ -9,7 +9,7 @@ use crate::support::session::{SessionBuilder, browser};
 use crate::support::{sample_pages, site, sweep};
 
 fn unescape_html(text: &str) -> String {
-    text.replace("&quot;", "\"").replace("&lt;", "<").replace("&amp;", "&")
+    text.replace("&quot;", "\"").replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
 }
 
 /// Returns the text between the first `open` and the next `close`.
