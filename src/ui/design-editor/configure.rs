@@ -1,6 +1,6 @@
 //! The Configure tab, which renders any [`Panel`].
 //!
-//! Rows are keyed by label and updated in place, so an edit doesn't disturb the focus.
+//! Rows are keyed and updated in place, so an edit doesn't disturb the focus.
 
 use hb_components::draw::shape::html;
 use hb_components::hydrate::control_group::ControlGroup;
@@ -135,7 +135,7 @@ fn header(editor: Editor, panel: Memo<Panel>) -> AnyView {
 /// Renders a group of rows. `prefix` makes their element IDs unique within the panel.
 fn section(editor: Editor, prefix: String, section: Memo<Section>) -> AnyView {
     let key = |item: &Item| match item {
-        Item::Setting(setting) => format!("{:?} {}", setting.control, setting.label),
+        Item::Setting(setting) => format!("{:?} {:?}", setting.control, setting.id),
         Item::Fact(label, _) => format!("fact {label}"),
         Item::Name(_) => "name".to_owned(),
         Item::Refusal { label, .. } => format!("refusal {label}"),
@@ -167,7 +167,7 @@ struct RowText {
 impl RowText {
     fn of(item: Item) -> Self {
         let (label, detail) = match item {
-            Item::Setting(setting) => (setting.label, setting.help.to_owned()),
+            Item::Setting(setting) => (setting.id.to_string(), setting.help.to_owned()),
             Item::Fact(label, detail) | Item::Button { label, detail, .. } => (label, detail),
             Item::Refusal { label, reason } => (label, reason),
             Item::Name(name) => ("Name".to_owned(), name),
@@ -295,7 +295,7 @@ fn step_button(
     word: &'static str,
     symbol: &'static str,
 ) -> AnyView {
-    let label = format!("{word} {}", setting.read_untracked().label.to_ascii_lowercase());
+    let label = format!("{word} {}", setting.read_untracked().id.to_string().to_ascii_lowercase());
     let edit = move || setting.get().step(offset).filter(|_| !editor.is_read_only());
     let on_click = move |_| {
         if let Some(edit) = edit() {

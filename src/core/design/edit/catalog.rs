@@ -4,8 +4,9 @@ use hb_diagram::{Connection, Diagram};
 use hb_service_sim::{Call, Step};
 
 use super::{
-    Command, Draft, Edit, EndpointId, Item, Panel, Recovery, Selection, display_name, graph,
-    offers::{GATEWAY_HELP, MAX_CANDIDATES, REPLICAS},
+    Command, Draft, Edit, EndpointId, Item, Panel, Recovery, Selection, SettingId, display_name,
+    graph,
+    offers::{GATEWAY_HELP, MAX_CANDIDATES},
     panel::link,
 };
 use crate::Tier;
@@ -169,7 +170,7 @@ impl Draft<'_> {
             let label = format!("Replica of {}", display_name(&database.name));
             let edit = Edit::Set {
                 target: Selection::Component(database.name.clone()),
-                setting: REPLICAS.to_owned(),
+                setting: SettingId::Replicas,
                 value: (database.replicas + 1).to_string(),
             };
             offers.extend(self.offer(&label, "", edit));

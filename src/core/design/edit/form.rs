@@ -5,7 +5,7 @@ use std::{cmp::Ordering, mem::discriminant, ops::RangeInclusive};
 use hb_service_sim::Distribution;
 use hb_theory::Micros;
 
-use super::{Control, Selection, Setting};
+use super::{Control, Selection, Setting, SettingId};
 use crate::text::grouped;
 
 /// The shortest nonzero duration that a setting offers, in microseconds.
@@ -86,14 +86,14 @@ impl Quantity for f64 {
 
 /// A visitor that collects settings or, if it has a `change`, applies that instead.
 ///
-/// Each method declares one setting. Those that return a `bool` report whether it changed. Labels
+/// Each method declares one setting. Those that return a `bool` report whether it changed. IDs
 /// must be unique within a form.
 #[derive(Default)]
 pub(super) struct Form<'a> {
     /// What the settings belong to.
     pub target: Selection,
-    /// The label of the setting to change, and its new value.
-    pub change: Option<(&'a str, &'a str)>,
+    /// The setting to change, and its new value.
+    pub change: Option<(&'a SettingId, &'a str)>,
     /// The level of the settings that follow.
     pub level: Level,
     /// The settings so far, unless there is a `change`.
@@ -105,14 +105,15 @@ impl Form<'_> {
     fn field<T: PartialEq>(
         &mut self,
         control: Control,
-        (label, help): (&str, &'static str),
+        id: SettingId,
+        help: &'static str,
         value: &mut T,
         options: Vec<T>,
         name: &dyn Fn(&T) -> String,
     ) -> bool {
         let Some((setting, chosen)) = self.change else {
             self.settings.push(Setting {
-                label: label.to_owned(),
+                id,
                 help,
                 control,
                 value: name(value),
@@ -123,7 +124,7 @@ impl Form<'_> {
             return false;
         };
 
-        if setting != label {
+        if *setting != id {
             return false;
         }
         let Some(option) =
@@ -140,7 +141,8 @@ impl Form<'_> {
     fn scale<T: Copy + PartialOrd>(
         &mut self,
         control: Control,
-        text: (&str, &'static str),
+        id: SettingId,
+        help: &'static str,
         value: &mut T,
         mut options: Vec<T>,
         name: &dyn Fn(&T) -> String,
@@ -148,13 +150,13 @@ impl Form<'_> {
         options.push(*value);
         options.sort_by(|a, b| a.partial_cmp(b).unwrap_or(Ordering::Equal));
         options.dedup();
-        self.field(control, text, value, options, name)
+        self.field(control, id, help, value, options, name)
     }
 
     /// Declares a choice among unordered options, to which it adds the current value.
     pub fn menu<T: Clone + PartialEq>(
         &mut self,
-        label: &str,
+        id: SettingId,
         help: &'static str,
         value: &mut T,
         mut options: Vec<T>,
@@ -163,13 +165,13 @@ impl Form<'_> {
         if !options.contains(value) {
             options.push(value.clone());
         }
-        self.field(Control::Menu, (label, help), value, options, name)
+        self.field(Control::Menu, id, help, value, options, name)
     }
 
     /// Declares a choice among an enum's variants. The current variant keeps its fields.
     pub fn variant<T: Clone>(
         &mut self,
-        label: &str,
+        id: SettingId,
         help: &'static str,
         value: &mut T,
         variants: &[(T, &str)],
@@ -182,28 +184,28 @@ impl Form<'_> {
             index.map_or("As imported", |index| variants[index].1).to_owned()
         };
 
-        let changed = self.menu(label, help, &mut index, options, &name);
+        let changed = self.menu(id, help, &mut index, options, &name);
         if changed && let Some(index) = index {
             value.clone_from(&variants[index].0);
         }
     }
 
     /// Declares a setting that is either on or off.
-    pub fn switch(&mut self, label: &str, help: &'static str, value: &mut bool) -> bool {
+    pub fn switch(&mut self, id: SettingId, help: &'static str, value: &mut bool) -> bool {
         let name = |&on: &bool| if on { Setting::ON } else { Setting::OFF }.to_owned();
-        self.field(Control::Switch, (label, help), value, vec![false, true], &name)
+        self.field(Control::Switch, id, help, value, vec![false, true], &name)
     }
 
     /// Declares a switch for a feature, and returns the feature's settings while it's on.
     pub fn feature<'v, T>(
         &mut self,
-        label: &str,
+        id: SettingId,
         help: &'static str,
         value: &'v mut Option<T>,
         initial: T,
     ) -> Option<&'v mut T> {
         let mut is_on = value.is_some();
-        let changed = self.switch(label, help, &mut is_on);
+        let changed = self.switch(id, help, &mut is_on);
         if changed {
             *value = is_on.then_some(initial);
         }
@@ -213,30 +215,30 @@ impl Form<'_> {
     /// Declares a small number that changes one at a time.
     pub fn count(
         &mut self,
-        label: &str,
+        id: SettingId,
         help: &'static str,
         value: &mut usize,
         range: RangeInclusive<usize>,
     ) -> bool {
-        self.scale(Control::Stepper, (label, help), value, range.collect(), &|count| count.label())
+        self.scale(Control::Stepper, id, help, value, range.collect(), &|count| count.label())
     }
 
     /// Declares a number whose options are the round values in `range`.
     pub fn number<T: Quantity>(
         &mut self,
-        label: &str,
+        id: SettingId,
         help: &'static str,
         value: &mut T,
         range: RangeInclusive<T>,
     ) -> bool {
         let options = T::round_values().filter(|number| range.contains(number)).collect();
-        self.scale(Control::Scale, (label, help), value, options, &|number| number.label())
+        self.scale(Control::Scale, id, help, value, options, &|number| number.label())
     }
 
     /// Declares a number that can be off.
     pub fn optional<T: Quantity>(
         &mut self,
-        label: &str,
+        id: SettingId,
         help: &'static str,
         value: &mut Option<T>,
         range: RangeInclusive<T>,
@@ -244,21 +246,22 @@ impl Form<'_> {
         let options =
             T::round_values().filter(|number| range.contains(number)).map(Some).chain([None]);
         let name = |number: &Option<T>| number.map_or_else(|| Setting::OFF.to_owned(), T::label);
-        self.scale(Control::Scale, (label, help), value, options.collect(), &name)
+        self.scale(Control::Scale, id, help, value, options.collect(), &name)
     }
 
     /// Declares a fraction from 0 to 1, which is shown as a percentage.
-    pub fn percent(&mut self, label: &str, help: &'static str, value: &mut f64) {
+    pub fn percent(&mut self, id: SettingId, help: &'static str, value: &mut f64) {
         let options = vec![0.0, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5, 0.8, 1.0];
         // Round to six decimal places to hide floating-point error.
         let name = |fraction: &f64| format!("{}%", (fraction * 1e8).round() / 1e6);
-        self.scale(Control::Scale, (label, help), value, options, &name);
+        self.scale(Control::Scale, id, help, value, options, &name);
     }
 
     /// Declares a distribution's typical value and its shape, each of which preserves the other.
-    pub fn time(&mut self, label: &str, help: &'static str, value: &mut Distribution) {
+    pub fn time(&mut self, id: SettingId, help: &'static str, value: &mut Distribution) {
         let mut time = typical(*value);
-        let changed = self.number(label, help, &mut time, Micros::ZERO..=Micros::from_secs(10));
+        let changed =
+            self.number(id.clone(), help, &mut time, Micros::ZERO..=Micros::from_secs(10));
         if changed {
             *value = rescale(*value, time);
         }
@@ -271,7 +274,7 @@ impl Form<'_> {
                 (Distribution::LogNormal { median: time, p99 }, "Log-normal"),
             ];
             self.variant(
-                &format!("{label} distribution"),
+                SettingId::Distribution(Box::new(id)),
                 "More variation means a longer tail.",
                 value,
                 &shapes,

@@ -11,6 +11,7 @@ mod history;
 mod offers;
 mod panel;
 mod patterns;
+mod setting_id;
 mod settings;
 mod structure;
 #[cfg(test)]
@@ -24,6 +25,7 @@ pub use self::{
     graph::{EndpointId, Site, StepId},
     history::History,
     panel::{Command, Control, Item, Panel, Section, Setting},
+    setting_id::SettingId,
 };
 use crate::{Bill, DesignChallenge, Prices, Tier};
 
@@ -60,8 +62,8 @@ pub enum Edit {
     Set {
         /// What the setting belongs to.
         target: Selection,
-        /// The setting's label.
-        setting: String,
+        /// The setting to change.
+        setting: SettingId,
         /// The option.
         value: String,
     },
@@ -178,9 +180,9 @@ impl<'a> Draft<'a> {
         }
 
         // A setting must keep its new value. After any other edit, calls must keep their targets.
-        if let Edit::Set { target, setting: label, value } = edit {
+        if let Edit::Set { target, setting: id, value } = edit {
             let settings = settings::list(Draft { experiment: next, ..self }, target);
-            settings.iter().any(|setting| setting.label == *label && setting.value == *value)
+            settings.iter().any(|setting| setting.id == *id && setting.value == *value)
         } else {
             call_targets(&intended) == call_targets(&next.design)
         }

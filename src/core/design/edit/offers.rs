@@ -3,7 +3,8 @@
 use hb_service_sim::{Call, ComponentKind, Condition, Step};
 
 use super::{
-    Command, Draft, Edit, EndpointId, Item, Panel, Selection, Site, StepId, describe, display_name,
+    Command, Draft, Edit, EndpointId, Item, Panel, Selection, SettingId, Site, StepId, describe,
+    display_name,
     graph::{self, CallSite},
     settings,
     structure::WORK,
@@ -12,10 +13,6 @@ use crate::text::sentence;
 
 /// The most edits to try for one list, so that a huge imported design can't freeze the page.
 pub(super) const MAX_CANDIDATES: usize = 48;
-/// The label of the setting that chooses a call's target.
-pub(super) const SEND_TO: &str = "Send to";
-/// The label of the setting that chooses a database's number of replicas.
-pub(super) const REPLICAS: &str = "Replicas";
 /// The explanation on every button that inserts a gateway.
 pub(super) const GATEWAY_HELP: &str = "Forwards requests, and can limit or retry them.";
 /// The heading of the connections that can't be made.
@@ -62,13 +59,15 @@ impl Draft<'_> {
         }
 
         let settings = settings::list(self, &Selection::Site(site.clone()));
-        let Some(menu) = settings.iter().find(|setting| setting.label == SEND_TO) else {
+        let Some(menu) = settings.iter().find(|setting| setting.id == SettingId::SendTo) else {
             return Vec::new();
         };
 
         let others = menu.options.iter().filter(|target| **target != menu.value);
         others
-            .filter_map(|target| self.refusal(&format!("{SEND_TO} {target}"), &menu.choose(target)))
+            .filter_map(|target| {
+                self.refusal(&format!("{} {target}", menu.id), &menu.choose(target))
+            })
             .collect()
     }
 

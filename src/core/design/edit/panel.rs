@@ -3,8 +3,8 @@
 use hb_service_sim::{ComponentKind, Step, Table};
 
 use super::{
-    Draft, Edit, EndpointId, Selection, Site, describe, display_name, form::Level, graph,
-    offers::NOT_ALLOWED, settings,
+    Draft, Edit, EndpointId, Selection, SettingId, Site, describe, display_name, form::Level,
+    graph, offers::NOT_ALLOWED, settings,
 };
 use crate::{
     describe::{fault, traffic},
@@ -72,10 +72,10 @@ pub enum Command {
 }
 
 /// A value and its valid alternatives, all formatted with their units.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setting {
-    /// A name that is unique within its section.
-    pub label: String,
+    /// Which setting it is.
+    pub id: SettingId,
     /// What it does, in one line.
     pub help: &'static str,
     /// How to present it.
@@ -112,7 +112,7 @@ impl Setting {
     pub fn choose(&self, option: &str) -> Edit {
         Edit::Set {
             target: self.target.clone(),
-            setting: self.label.clone(),
+            setting: self.id.clone(),
             value: option.to_owned(),
         }
     }
@@ -448,5 +448,5 @@ fn setting_row(setting: Setting) -> Option<Item> {
     }
 
     let is_notable = setting.control != Control::Menu && setting.value != Setting::OFF;
-    is_notable.then_some(Item::Fact(setting.label, setting.value))
+    is_notable.then(|| Item::Fact(setting.id.to_string(), setting.value))
 }

@@ -115,15 +115,15 @@ impl Session {
         self.run(self.button(text).expect(text))
     }
 
-    fn setting(&self, label: &str) -> Option<Setting> {
+    fn setting(&self, id: &SettingId) -> Option<Setting> {
         self.items().into_iter().find_map(|item| match item {
-            Item::Setting(setting) if setting.label == label => Some(setting),
+            Item::Setting(setting) if setting.id == *id => Some(setting),
             _ => None,
         })
     }
 
-    fn set(&mut self, label: &str, value: &str) -> &mut Self {
-        self.apply(&self.setting(label).expect(label).choose(value))
+    fn set(&mut self, id: &SettingId, value: &str) -> &mut Self {
+        self.apply(&self.setting(id).unwrap_or_else(|| panic!("no setting “{id}”")).choose(value))
     }
 
     fn rename(&mut self, name: &str) {
@@ -279,15 +279,15 @@ fn first_stages_take_at_most_two_edits() {
     for (id, label) in
         [("payments", "Queue before “Call Bank”"), ("chat", "Queue before “Call Gateway”")]
     {
-        passes(insert(id, label).open(component("workers")).set("Instances", "2"));
+        passes(insert(id, label).open(component("workers")).set(&SettingId::Instances, "2"));
     }
 
-    passes(open("ride-hailing", "locations").set("Shard by", "Hash"));
-    passes(open("video", "edge").set("Entries per instance", "200"));
+    passes(open("ride-hailing", "locations").set(&SettingId::ShardBy, "Hash"));
+    passes(open("video", "edge").set(&SettingId::EntriesPerInstance, "200"));
     passes(
         open("multi-tenant-api", "api")
-            .set("Rate limit", "100")
-            .set("Limit applies to", "Each tenant"),
+            .set(&SettingId::RateLimit, "100")
+            .set(&SettingId::RateLimitScope, "Each tenant"),
     );
 }
 
@@ -365,11 +365,11 @@ fn an_endpoint_can_move_to_its_own_service() {
 #[test]
 fn a_challenge_offers_nothing_that_breaks_its_rules() {
     let mut session = Session::challenge("ticket-sale");
-    session.open(component("seats")).set("Replicas", "1");
+    session.open(component("seats")).set(&SettingId::Replicas, "1");
 
-    assert_eq!(session.setting("Read time"), None);
+    assert_eq!(session.setting(&SettingId::ReadTime), None);
     assert_eq!(session.button("Remove this database"), None);
-    assert_eq!(session.setting("Failover").unwrap().options[..2], ["Off", "2 s"]);
+    assert_eq!(session.setting(&SettingId::Failover).unwrap().options[..2], ["Off", "2 s"]);
 
     session.open(connection("fans", "booking"));
     assert_eq!(session.button("Cache between Fans and Booking (view)"), None);
@@ -381,8 +381,8 @@ fn the_diagram_shows_policies_and_writes_that_pass_through_a_cache() {
     session.open(component("seats")).press("Add a cache in front");
     session
         .press("Booking (buy): Write to Seats via Cache")
-        .set("Retries", "1")
-        .set("Idempotency key", "On");
+        .set(&SettingId::Retries, "1")
+        .set(&SettingId::IdempotencyKey, "On");
 
     let connections = session.draft().diagram().connections;
     let labels: Vec<_> = connections.into_iter().map(|connection| connection.label).collect();
@@ -433,9 +433,12 @@ const IMPORTED: &str = r#"
 fn edits_preserve_whatever_has_no_control() {
     let mut session = Session::sandbox(IMPORTED);
 
-    session.open(connection("users", "api")).set("Retries", "2").set("Retries", "0");
-    session.open(component("db")).set("Read time", "20 ms");
-    session.open(Selection::Traffic(0)).set("Rate", "100");
+    session
+        .open(connection("users", "api"))
+        .set(&SettingId::Retries, "2")
+        .set(&SettingId::Retries, "0");
+    session.open(component("db")).set(&SettingId::ReadTime, "20 ms");
+    session.open(Selection::Traffic(0)).set(&SettingId::Rate, "100");
     session.open(component("api")).rename("<b>");
 
     let expected = IMPORTED
@@ -471,7 +474,7 @@ fn a_new_edit_discards_what_was_undone() {
     assert_eq!(history.current().workload.traffic.len(), 1);
     assert!(history.can_redo());
 
-    history.push(session.set("Rate", "5").experiment.clone());
+    history.push(session.set(&SettingId::Rate, "5").experiment.clone());
     assert!(!history.can_redo());
 }
 

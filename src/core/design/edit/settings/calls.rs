@@ -8,10 +8,10 @@ use hb_theory::Micros;
 
 use super::millis;
 use crate::edit::{
-    Draft, Site, describe,
+    Draft, SettingId, Site, describe,
     form::{Form, Level},
     graph,
-    offers::{MAX_CANDIDATES, SEND_TO},
+    offers::MAX_CANDIDATES,
 };
 
 /// The attempts that adaptive throttling allows for each success, when it's first switched on.
@@ -55,10 +55,10 @@ pub(super) fn visit_site(form: &mut Form<'_>, draft: Draft<'_>, design: &mut Des
     visit_policies(form, call);
 
     form.level = Level::Physics;
-    form.time("Network delay", "The delay in each direction.", &mut call.latency);
+    form.time(SettingId::NetworkDelay, "The delay in each direction.", &mut call.latency);
     if calls_database {
         form.optional(
-            "Value size in MB",
+            SettingId::ValueSize,
             "A large value holds a connection for 10 ms per megabyte.",
             &mut call.megabytes,
             1..=1_000,
@@ -68,13 +68,13 @@ pub(super) fn visit_site(form: &mut Form<'_>, draft: Draft<'_>, design: &mut Des
 
 fn visit_job(form: &mut Form<'_>, job: &mut PeriodicJob) {
     form.number(
-        "Run every",
+        SettingId::RunEvery,
         "The time between scans of the table.",
         &mut job.every,
         millis(10, 60_000),
     );
     form.number(
-        "Minimum age",
+        SettingId::MinimumAge,
         "Leave newer rows to the requests that wrote them.",
         &mut job.min_age,
         millis(0, 60_000),
@@ -87,7 +87,7 @@ fn visit_step(form: &mut Form<'_>, draft: Draft<'_>, step: &mut Step) {
             if draft.challenge.is_some() {
                 form.level = Level::Physics;
             }
-            form.time("Time", "How long this step holds a worker.", time);
+            form.time(SettingId::ComputeTime, "How long this step holds a worker.", time);
         }
         Step::StopUnless(condition) => visit_condition(form, condition),
         Step::Read(call)
@@ -100,7 +100,7 @@ fn visit_step(form: &mut Form<'_>, draft: Draft<'_>, step: &mut Step) {
                 (Step::ConditionalWrite(call.clone()), "Conditional write"),
                 (Step::Increment(call.clone()), "Atomic increment"),
             ];
-            form.variant("Operation", describe::step_help(step), step, &operations);
+            form.variant(SettingId::Operation, describe::step_help(step), step, &operations);
         }
         Step::Call(_) | Step::Parallel(_) | Step::Publish(_) | Step::Undo(_) | Step::Purge(_) => {}
     }
@@ -110,14 +110,19 @@ fn visit_condition(form: &mut Form<'_>, condition: &mut Condition) {
     let (Condition::AtMost(limit) | Condition::AtLeast(limit)) = *condition;
     let tests = [(Condition::AtMost(limit), "At most"), (Condition::AtLeast(limit), "At least")];
     form.variant(
-        "Continue if the value is",
+        SettingId::Condition,
         "Tests the last value that was read or written.",
         condition,
         &tests,
     );
 
     let (Condition::AtMost(limit) | Condition::AtLeast(limit)) = condition;
-    form.number("Limit", "A key’s value is 0 until its first write.", limit, 0..=1_000);
+    form.number(
+        SettingId::ConditionLimit,
+        "A key’s value is 0 until its first write.",
+        limit,
+        0..=1_000,
+    );
 }
 
 fn visit_target(form: &mut Form<'_>, design: &mut Design, site: &Site) {
@@ -135,7 +140,7 @@ fn visit_target(form: &mut Form<'_>, design: &mut Design, site: &Site) {
 
     let name = |address: &String| describe::address(address);
     let help = "The component that handles this.";
-    let changed = form.menu(SEND_TO, help, &mut to, addresses, &name);
+    let changed = form.menu(SettingId::SendTo, help, &mut to, addresses, &name);
     if changed {
         site.retarget(design, &to);
     }
@@ -156,14 +161,14 @@ fn visit_transaction(form: &mut Form<'_>, design: &mut Design, site: &Site) -> O
 
     let Transaction { insert, delete } = &mut site.call_mut(design)?.transaction;
     let help = "In the same transaction as this write.";
-    form.menu("Also insert a row in", help, insert, options.clone(), &name);
-    form.menu("Also delete its row from", help, delete, options, &name);
+    form.menu(SettingId::AlsoInsert, help, insert, options.clone(), &name);
+    form.menu(SettingId::AlsoDelete, help, delete, options, &name);
     Some(())
 }
 
 fn visit_consumer_group(form: &mut Form<'_>, kind: BrokerKind, group: &mut ConsumerGroup) {
     form.number(
-        "Prefetch",
+        SettingId::Prefetch,
         "The most messages in flight to each consumer instance.",
         &mut group.credits,
         1..=500,
@@ -171,20 +176,20 @@ fn visit_consumer_group(form: &mut Form<'_>, kind: BrokerKind, group: &mut Consu
 
     if kind != BrokerKind::PubSub {
         form.variant(
-            "Acknowledge",
+            SettingId::Acknowledge,
             "If a consumer crashes, acknowledging after processing can duplicate a message, \
              and acknowledging before can lose it.",
             &mut group.ack,
             &[(Ack::After, "After processing"), (Ack::Before, "Before processing")],
         );
         form.optional(
-            "Redelivery delay",
+            SettingId::RedeliveryDelay,
             "Redeliver a failed message after this long.",
             &mut group.redelivery_delay,
             millis(10, 30_000),
         );
         form.optional(
-            "Dead-letter after",
+            SettingId::DeadLetterAfter,
             "Give up on a message after this many deliveries.",
             &mut group.dead_letter_after,
             1..=50,
@@ -195,7 +200,7 @@ fn visit_consumer_group(form: &mut Form<'_>, kind: BrokerKind, group: &mut Consu
     match kind {
         BrokerKind::Queue => {
             form.number(
-                "Visibility timeout",
+                SettingId::VisibilityTimeout,
                 "Redeliver a message that is unacknowledged this long.",
                 &mut group.visibility_timeout,
                 millis(100, 60_000),
@@ -210,7 +215,7 @@ fn visit_consumer_group(form: &mut Form<'_>, kind: BrokerKind, group: &mut Consu
 fn visit_log_consumers(form: &mut Form<'_>, group: &mut ConsumerGroup) {
     form.level = Level::Main;
     let changed = form.number(
-        "Session timeout",
+        SettingId::SessionTimeout,
         "Reassign a silent consumer’s partitions after this long.",
         &mut group.session_timeout,
         millis(500, 60_000),
@@ -220,7 +225,7 @@ fn visit_log_consumers(form: &mut Form<'_>, group: &mut ConsumerGroup) {
     }
 
     form.optional(
-        "Batch size",
+        SettingId::BatchSize,
         "Process this many waiting messages together, which makes each much cheaper.",
         &mut group.batch,
         2..=1_000,
@@ -228,7 +233,7 @@ fn visit_log_consumers(form: &mut Form<'_>, group: &mut ConsumerGroup) {
 
     form.level = Level::More;
     form.number(
-        "Heartbeat interval",
+        SettingId::HeartbeatInterval,
         "How often a consumer reports that it’s alive.",
         &mut group.heartbeat,
         millis(100, 10_000),
@@ -240,7 +245,7 @@ fn visit_log_consumers(form: &mut Form<'_>, group: &mut ConsumerGroup) {
         (Assignor::Sticky, "Sticky"),
     ];
     form.variant(
-        "Partition assignor",
+        SettingId::PartitionAssignor,
         "Sticky moves the fewest partitions in a rebalance.",
         &mut group.assignor,
         &assignors,
@@ -249,7 +254,7 @@ fn visit_log_consumers(form: &mut Form<'_>, group: &mut ConsumerGroup) {
 
 fn visit_policies(form: &mut Form<'_>, call: &mut Call) {
     form.optional(
-        "Timeout",
+        SettingId::Timeout,
         "Give up on an attempt after this long. The callee keeps working.",
         &mut call.timeout,
         millis(5, 30_000),
@@ -258,7 +263,7 @@ fn visit_policies(form: &mut Form<'_>, call: &mut Call) {
 
     form.level = Level::Main;
     form.switch(
-        "Idempotency key",
+        SettingId::IdempotencyKey,
         "A repeated attempt’s writes are applied only once.",
         &mut call.idempotency_key,
     );
@@ -266,41 +271,41 @@ fn visit_policies(form: &mut Form<'_>, call: &mut Call) {
     form.level = Level::More;
     visit_breaker(form, call);
     form.switch(
-        "Fallback",
+        SettingId::Fallback,
         "If this fails, continue with a degraded response.",
         &mut call.fallback,
     );
     form.optional(
-        "Bulkhead",
+        SettingId::Bulkhead,
         "The most attempts in flight from each instance.",
         &mut call.bulkhead,
         1..=1_000,
     );
     form.optional(
-        "Hedge after",
+        SettingId::HedgeAfter,
         "Send a duplicate if there’s no response by then.",
         &mut call.hedge,
         millis(1, 5_000),
     );
     form.optional(
-        "Deadline",
+        SettingId::Deadline,
         "The time limit for all attempts together.",
         &mut call.deadline,
         millis(10, 60_000),
     );
     form.switch(
-        "Propagate deadline",
+        SettingId::PropagateDeadline,
         "Tell the callee when the caller will give up.",
         &mut call.propagate_deadline,
     );
     form.feature(
-        "Adaptive throttling",
+        SettingId::AdaptiveThrottling,
         "Send fewer requests while few of them succeed.",
         &mut call.throttle,
         INITIAL_THROTTLE,
     );
     form.optional(
-        "Fan-out",
+        SettingId::FanOut,
         "Make this many calls, or access this many keys, in parallel.",
         &mut call.fan_out,
         2..=5_000,
@@ -309,7 +314,7 @@ fn visit_policies(form: &mut Form<'_>, call: &mut Call) {
 
 fn visit_breaker(form: &mut Form<'_>, call: &mut Call) {
     let breaker = form.feature(
-        "Circuit breaker",
+        SettingId::CircuitBreaker,
         "Fail fast while the callee keeps failing.",
         &mut call.breaker,
         BreakerConfig::default(),
@@ -319,12 +324,12 @@ fn visit_breaker(form: &mut Form<'_>, call: &mut Call) {
     };
 
     form.percent(
-        "Failure threshold",
+        SettingId::FailureThreshold,
         "The share of recent calls that must fail to open it.",
         &mut breaker.threshold,
     );
     form.number(
-        "Stay open for",
+        SettingId::StayOpenFor,
         "The wait before it allows trial calls.",
         &mut breaker.open_for,
         millis(100, 60_000),
@@ -335,7 +340,7 @@ fn visit_retries(form: &mut Form<'_>, call: &mut Call) {
     // The simulator counts attempts, which include the first.
     let mut retries = call.retry.map_or(0, |retry| retry.attempts.saturating_sub(1) as usize);
     let changed = form.count(
-        "Retries",
+        SettingId::Retries,
         "How many more attempts to make after a failure.",
         &mut retries,
         0..=20,
@@ -353,18 +358,18 @@ fn visit_retries(form: &mut Form<'_>, call: &mut Call) {
 
     form.level = Level::More;
     let budget = form.feature(
-        "Retry budget",
+        SettingId::RetryBudget,
         "Limit retries to a share of all calls.",
         &mut retry.budget,
         INITIAL_RETRY_BUDGET,
     );
     if let Some(budget) = budget {
-        form.percent("Budget size", "10% allows one retry per ten calls.", budget);
+        form.percent(SettingId::BudgetSize, "10% allows one retry per ten calls.", budget);
     }
 
     visit_retry_filter(form, call);
     form.switch(
-        "Retry on another instance",
+        SettingId::RetryOnAnotherInstance,
         "Avoid the service instance that just failed.",
         &mut call.retry_elsewhere,
     );
@@ -373,7 +378,7 @@ fn visit_retries(form: &mut Form<'_>, call: &mut Call) {
 fn visit_backoff(form: &mut Form<'_>, retry: &mut RetryConfig) {
     let mut backoff = (retry.backoff > Micros::ZERO).then_some(retry.backoff);
     form.optional(
-        "Backoff",
+        SettingId::Backoff,
         "The wait before the first retry. It doubles each time.",
         &mut backoff,
         millis(1, 10_000),
@@ -390,7 +395,7 @@ fn visit_backoff(form: &mut Form<'_>, retry: &mut RetryConfig) {
         (Jitter::Decorrelated, "Decorrelated"),
     ];
     form.variant(
-        "Jitter",
+        SettingId::Jitter,
         "Randomize the wait so that callers don’t retry together.",
         &mut retry.jitter,
         &jitters,
@@ -398,7 +403,7 @@ fn visit_backoff(form: &mut Form<'_>, retry: &mut RetryConfig) {
 
     form.level = Level::More;
     form.number(
-        "Maximum backoff",
+        SettingId::MaximumBackoff,
         "The wait stops doubling here.",
         &mut retry.max_backoff,
         millis(10, 60_000),
@@ -422,5 +427,5 @@ fn visit_retry_filter(form: &mut Form<'_>, call: &mut Call) {
     };
 
     let help = "Other failures are returned immediately.";
-    form.menu("Retry on", help, &mut call.retry_on, filters, &name);
+    form.menu(SettingId::RetryOn, help, &mut call.retry_on, filters, &name);
 }

@@ -12,10 +12,9 @@ use super::{SECOND, millis};
 use crate::{
     MAX_INSTANCES,
     edit::{
-        Draft,
+        Draft, SettingId,
         form::{Form, Level},
         graph,
-        offers::REPLICAS,
     },
 };
 
@@ -43,7 +42,11 @@ pub(super) fn visit_component(
             // The challenge fixes this time, so the form gets a copy to show.
             form.level = Level::Physics;
             let mut time = challenge.rules.request_time;
-            form.time("Time per request", "The work that every endpoint starts with.", &mut time);
+            form.time(
+                SettingId::TimePerRequest,
+                "The work that every endpoint starts with.",
+                &mut time,
+            );
         }
     } else if let Some(cache) = graph::cache_mut(design, name) {
         visit_cache(form, cache);
@@ -54,7 +57,7 @@ pub(super) fn visit_component(
     } else if let Some(client) = design.clients.iter_mut().find(|client| client.name == name) {
         form.level = Level::Physics;
         form.number(
-            "Processes",
+            SettingId::Processes,
             "Each has its own circuit breakers and retry budgets.",
             &mut client.instances,
             1..=100,
@@ -64,7 +67,7 @@ pub(super) fn visit_component(
 
 fn visit_service(form: &mut Form<'_>, service: &mut Service) {
     form.count(
-        "Instances",
+        SettingId::Instances,
         "A load balancer spreads requests across them.",
         &mut service.instances,
         1..=MAX_INSTANCES,
@@ -77,7 +80,7 @@ fn visit_service(form: &mut Form<'_>, service: &mut Service) {
     form.level = Level::More;
     visit_queue(form, &mut service.queue);
     form.switch(
-        "Drop expired requests",
+        SettingId::DropExpiredRequests,
         "Skip requests whose propagated deadline has passed.",
         &mut service.drop_expired,
     );
@@ -85,7 +88,7 @@ fn visit_service(form: &mut Form<'_>, service: &mut Service) {
 
     let mut workers = service.workers.unwrap_or(1);
     let changed = form.number(
-        "Workers per instance",
+        SettingId::WorkersPerInstance,
         "A request holds a worker even while it waits for a call.",
         &mut workers,
         1..=1_000,
@@ -101,7 +104,7 @@ fn visit_service(form: &mut Form<'_>, service: &mut Service) {
 
 fn visit_health_check(form: &mut Form<'_>, balancer: &mut BalancerConfig) {
     let check = form.feature(
-        "Health checks",
+        SettingId::HealthChecks,
         "Stop sending requests to an instance that is down.",
         &mut balancer.health_check,
         HealthCheck::default(),
@@ -112,19 +115,19 @@ fn visit_health_check(form: &mut Form<'_>, balancer: &mut BalancerConfig) {
 
     form.level = Level::More;
     form.number(
-        "Health check interval",
+        SettingId::HealthCheckInterval,
         "The time between probes of an instance.",
         &mut check.interval,
         millis(100, 30_000),
     );
     form.number(
-        "Unhealthy after",
+        SettingId::UnhealthyAfter,
         "Failed probes before an instance is removed.",
         &mut check.unhealthy_after,
         1..=10,
     );
     form.number(
-        "Healthy after",
+        SettingId::HealthyAfter,
         "Successful probes before it’s added back.",
         &mut check.healthy_after,
         1..=10,
@@ -133,18 +136,18 @@ fn visit_health_check(form: &mut Form<'_>, balancer: &mut BalancerConfig) {
 
 fn visit_warmup(form: &mut Form<'_>, warmup: &mut Option<Warmup>) {
     let help = "An instance is slower after a restart.";
-    let Some(warmup) = form.feature("Cold start", help, warmup, INITIAL_WARMUP) else {
+    let Some(warmup) = form.feature(SettingId::ColdStart, help, warmup, INITIAL_WARMUP) else {
         return;
     };
 
     form.number(
-        "Cold start factor",
+        SettingId::ColdStartFactor,
         "How many times slower it is at first.",
         &mut warmup.factor,
         1.0..=50.0,
     );
     form.number(
-        "Warmup time",
+        SettingId::WarmupTime,
         "How long it takes to reach full speed.",
         &mut warmup.duration,
         millis(500, 60_000),
@@ -160,7 +163,7 @@ fn visit_rate_limit(form: &mut Form<'_>, service: &mut Service) {
         SECOND => "Reject requests beyond this many per second.",
         _ => "Reject requests beyond this many per window.",
     };
-    let changed = form.optional("Rate limit", help, &mut limit, 10..=20_000);
+    let changed = form.optional(SettingId::RateLimit, help, &mut limit, 10..=20_000);
     if changed {
         service.rate_limit = limit.map(|limit| LimiterConfig { limit, ..config });
     }
@@ -174,7 +177,7 @@ fn visit_rate_limit(form: &mut Form<'_>, service: &mut Service) {
         (LimitScope::Tenant, "Each tenant"),
     ];
     form.variant(
-        "Limit applies to",
+        SettingId::RateLimitScope,
         "Which requests count toward the same limit.",
         &mut service.rate_limit_scope,
         &scopes,
@@ -189,21 +192,21 @@ fn visit_rate_limit(form: &mut Form<'_>, service: &mut Service) {
         (SlidingCounter, "Sliding counter"),
     ];
     form.variant(
-        "Rate limiter",
+        SettingId::RateLimiter,
         "The algorithms differ in how they treat bursts.",
         &mut limiter.algorithm,
         &algorithms,
     );
 
     form.number(
-        "Rate limit window",
+        SettingId::RateLimitWindow,
         "The period that the limit applies to.",
         &mut limiter.window,
         millis(100, 60_000),
     );
     if matches!(limiter.algorithm, TokenBucket | LeakyBucket) {
         form.optional(
-            "Burst size",
+            SettingId::BurstSize,
             "The bucket’s size, if it differs from the limit.",
             &mut limiter.burst,
             1..=20_000,
@@ -223,27 +226,27 @@ fn visit_balancer(form: &mut Form<'_>, balancer: &mut BalancerConfig) {
         (ConsistentHash, "Consistent hash"),
     ];
     form.variant(
-        "Load balancing",
+        SettingId::LoadBalancing,
         "How the load balancer picks an instance.",
         &mut balancer.policy,
         &policies,
     );
 
     let ejection = form.feature(
-        "Outlier ejection",
+        SettingId::OutlierEjection,
         "Avoid an instance whose requests keep failing.",
         &mut balancer.outlier_ejection,
         OutlierEjection::default(),
     );
     if let Some(ejection) = ejection {
         form.number(
-            "Eject after",
+            SettingId::EjectAfter,
             "Consecutive failures before an ejection.",
             &mut ejection.failures,
             1..=20,
         );
         form.number(
-            "Eject for",
+            SettingId::EjectFor,
             "How long the instance gets no requests.",
             &mut ejection.duration,
             millis(500, 60_000),
@@ -252,7 +255,7 @@ fn visit_balancer(form: &mut Form<'_>, balancer: &mut BalancerConfig) {
 
     visit_optional_duration(
         form,
-        "Slow start",
+        SettingId::SlowStart,
         "Ramp up a recovered instance’s traffic over this time.",
         &mut balancer.slow_start,
     );
@@ -261,18 +264,18 @@ fn visit_balancer(form: &mut Form<'_>, balancer: &mut BalancerConfig) {
 /// Declares a duration for which zero means off.
 fn visit_optional_duration(
     form: &mut Form<'_>,
-    label: &str,
+    id: SettingId,
     help: &'static str,
     time: &mut Micros,
 ) {
     let mut value = (*time > Micros::ZERO).then_some(*time);
-    form.optional(label, help, &mut value, millis(100, 300_000));
+    form.optional(id, help, &mut value, millis(100, 300_000));
     *time = value.unwrap_or(Micros::ZERO);
 }
 
 fn visit_queue(form: &mut Form<'_>, queue: &mut QueueConfig) {
     form.optional(
-        "Queue limit",
+        SettingId::QueueLimit,
         "Shed load once this many requests wait on an instance.",
         &mut queue.limit,
         0..=5_000,
@@ -285,7 +288,7 @@ fn visit_queue(form: &mut Form<'_>, queue: &mut QueueConfig) {
         (Discipline::Codel, "CoDel"),
     ];
     form.variant(
-        "Queue order",
+        SettingId::QueueOrder,
         "Which request goes next. CoDel sheds those that wait too long.",
         &mut queue.discipline,
         &disciplines,
@@ -294,19 +297,20 @@ fn visit_queue(form: &mut Form<'_>, queue: &mut QueueConfig) {
 
 fn visit_slowdown(form: &mut Form<'_>, slowdown: &mut Option<Slowdown>) {
     let help = "Contention makes a crowded instance slower.";
-    let Some(slowdown) = form.feature("Slowdown under load", help, slowdown, INITIAL_SLOWDOWN)
+    let Some(slowdown) =
+        form.feature(SettingId::SlowdownUnderLoad, help, slowdown, INITIAL_SLOWDOWN)
     else {
         return;
     };
 
     form.number(
-        "Slowdown threshold",
+        SettingId::SlowdownThreshold,
         "The requests that an instance holds at full speed.",
         &mut slowdown.above,
         0..=1_000,
     );
     form.percent(
-        "Slowdown per request",
+        SettingId::SlowdownPerRequest,
         "What each further request adds to service times.",
         &mut slowdown.per_request,
     );
@@ -314,30 +318,30 @@ fn visit_slowdown(form: &mut Form<'_>, slowdown: &mut Option<Slowdown>) {
 
 fn visit_cache(form: &mut Form<'_>, cache: &mut Cache) {
     form.number(
-        "Entries per instance",
+        SettingId::EntriesPerInstance,
         "A larger cache has more hits, and costs more.",
         &mut cache.capacity,
         50..=1_000_000,
     );
     form.optional(
-        "TTL",
+        SettingId::Ttl,
         "Entries expire after this long, which limits staleness.",
         &mut cache.ttl,
         millis(100, 300_000),
     );
     form.count(
-        "Instances",
+        SettingId::Instances,
         "A crash empties only the instance that it hits.",
         &mut cache.instances,
         1..=MAX_INSTANCES,
     );
     form.switch(
-        "Coalesce misses",
+        SettingId::CoalesceMisses,
         "Concurrent misses for a key share one fetch.",
         &mut cache.coalesce,
     );
     form.switch(
-        "Fail open",
+        SettingId::FailOpen,
         "If the cache is down, callers go straight to its origin.",
         &mut cache.fail_open,
     );
@@ -349,7 +353,7 @@ fn visit_cache(form: &mut Form<'_>, cache: &mut Cache) {
     }
     visit_eviction(form, cache);
     form.switch(
-        "Route by session",
+        SettingId::RouteBySession,
         "Every instance caches its own copy, which spreads a hot key.",
         &mut cache.local,
     );
@@ -357,12 +361,12 @@ fn visit_cache(form: &mut Form<'_>, cache: &mut Cache) {
 
     form.level = Level::Physics;
     form.optional(
-        "Concurrent lookups",
+        SettingId::ConcurrentLookups,
         "The limit for each instance.",
         &mut cache.workers,
         1..=1_000,
     );
-    form.time("Lookup time", "How long a hit takes.", &mut cache.lookup_time);
+    form.time(SettingId::LookupTime, "How long a hit takes.", &mut cache.lookup_time);
 }
 
 fn visit_write_policy(form: &mut Form<'_>, cache: &mut Cache) {
@@ -372,7 +376,7 @@ fn visit_write_policy(form: &mut Form<'_>, cache: &mut Cache) {
         (WritePolicy::WriteBehind(SECOND), "Write-behind"),
     ];
     form.variant(
-        "Write policy",
+        SettingId::WritePolicy,
         "A write invalidates the entry, updates it, or is stored later.",
         &mut cache.writes,
         &policies,
@@ -386,7 +390,7 @@ fn visit_write_policy(form: &mut Form<'_>, cache: &mut Cache) {
                 (Invalidation::None, "None"),
             ];
             form.variant(
-                "Invalidation",
+                SettingId::Invalidation,
                 "A lease stops a slow fetch from restoring a stale value.",
                 &mut cache.invalidation,
                 &options,
@@ -394,7 +398,7 @@ fn visit_write_policy(form: &mut Form<'_>, cache: &mut Cache) {
         }
         WritePolicy::WriteBehind(delay) => {
             form.number(
-                "Write delay",
+                SettingId::WriteDelay,
                 "A crash loses the writes that are still waiting.",
                 delay,
                 millis(10, 60_000),
@@ -407,18 +411,18 @@ fn visit_write_policy(form: &mut Form<'_>, cache: &mut Cache) {
 /// Declares the settings that matter only if entries have a TTL.
 fn visit_expiration(form: &mut Form<'_>, cache: &mut Cache) {
     form.percent(
-        "TTL jitter",
+        SettingId::TtlJitter,
         "Vary TTLs so that entries don’t expire together.",
         &mut cache.ttl_jitter,
     );
     visit_optional_duration(
         form,
-        "Stale while revalidate",
+        SettingId::StaleWhileRevalidate,
         "Serve an expired entry this long while it’s refreshed.",
         &mut cache.stale_while_revalidate,
     );
     form.feature(
-        "Early refresh",
+        SettingId::EarlyRefresh,
         "Randomly refresh popular entries before they expire.",
         &mut cache.xfetch,
         XFETCH_BETA,
@@ -435,12 +439,17 @@ fn visit_eviction(form: &mut Form<'_>, cache: &mut Cache) {
         (Eviction::TinyLfu, "TinyLFU"),
         (Eviction::S3Fifo, "S3-FIFO"),
     ];
-    form.variant("Eviction", "Which entry a full instance drops.", &mut cache.eviction, &policies);
+    form.variant(
+        SettingId::Eviction,
+        "Which entry a full instance drops.",
+        &mut cache.eviction,
+        &policies,
+    );
 }
 
 fn visit_replicas_and_shards(form: &mut Form<'_>, database: &mut Database) {
     let changed = form.count(
-        REPLICAS,
+        SettingId::Replicas,
         "Copies of each shard that can serve reads or take over.",
         &mut database.replicas,
         0..=8,
@@ -456,7 +465,7 @@ fn visit_replicas_and_shards(form: &mut Form<'_>, database: &mut Database) {
     }
 
     form.count(
-        "Shards",
+        SettingId::Shards,
         "Each shard has its own primary and a share of the keys.",
         &mut database.shards,
         1..=32,
@@ -470,14 +479,14 @@ fn visit_replication(form: &mut Form<'_>, database: &mut Database) {
         (ReadRouting::PrimaryAfterWrite(SECOND), "Primary after write"),
     ];
     form.variant(
-        "Read from",
+        SettingId::ReadFrom,
         "Replicas take load off the primary, but can be stale.",
         &mut database.read_from,
         &routes,
     );
     if let ReadRouting::PrimaryAfterWrite(time) = &mut database.read_from {
         form.number(
-            "Stay on primary for",
+            SettingId::StayOnPrimaryFor,
             "After this long, the writer reads from replicas again.",
             time,
             millis(50, 60_000),
@@ -486,14 +495,14 @@ fn visit_replication(form: &mut Form<'_>, database: &mut Database) {
 
     let modes = [(Replication::Async, "Asynchronous"), (Replication::Sync, "Synchronous")];
     form.variant(
-        "Replication",
+        SettingId::Replication,
         "A synchronous write waits one round trip, until the replicas have it.",
         &mut database.replication,
         &modes,
     );
 
     form.optional(
-        "Failover",
+        SettingId::Failover,
         "Promote a replica once the primary is down this long, and replace lost instances.",
         &mut database.failover,
         millis(500, 60_000),
@@ -508,7 +517,7 @@ fn visit_database(form: &mut Form<'_>, database: &mut Database) {
     form.level = Level::More;
     if database.shards > 1 {
         form.variant(
-            "Shard by",
+            SettingId::ShardBy,
             "Ranges keep neighboring keys together. Hashing spreads them.",
             &mut database.sharding,
             &[(Sharding::Hash, "Hash"), (Sharding::Range(SHARDED_KEYS), "Range")],
@@ -518,15 +527,19 @@ fn visit_database(form: &mut Form<'_>, database: &mut Database) {
 
     form.level = Level::Physics;
     form.number(
-        "Connections",
+        SettingId::Connections,
         "Concurrent queries per instance.",
         &mut database.connections,
         1..=1_000,
     );
-    form.time("Read time", "How long a read holds a connection.", &mut database.read_time);
-    form.time("Write time", "How long a write holds a connection.", &mut database.write_time);
+    form.time(SettingId::ReadTime, "How long a read holds a connection.", &mut database.read_time);
     form.time(
-        "Replication lag",
+        SettingId::WriteTime,
+        "How long a write holds a connection.",
+        &mut database.write_time,
+    );
+    form.time(
+        SettingId::ReplicationLag,
         "How long a write takes to reach asynchronous replicas.",
         &mut database.lag,
     );
@@ -540,7 +553,7 @@ fn visit_broker(form: &mut Form<'_>, broker: &mut Broker) {
         (BrokerKind::PubSub, "Pub/sub"),
     ];
     form.variant(
-        "Type",
+        SettingId::BrokerType,
         "A log keeps each key in order. Pub/sub never redelivers.",
         &mut broker.kind,
         &kinds,
@@ -548,7 +561,7 @@ fn visit_broker(form: &mut Form<'_>, broker: &mut Broker) {
 
     if let BrokerKind::Log { partitions } = &mut broker.kind {
         form.number(
-            "Partitions",
+            SettingId::Partitions,
             "Each partition processes one message at a time.",
             partitions,
             1..=500,
@@ -556,7 +569,7 @@ fn visit_broker(form: &mut Form<'_>, broker: &mut Broker) {
 
         let keys = [(PartitionBy::Key, "Request key"), (PartitionBy::RoundRobin, "Round robin")];
         form.variant(
-            "Partition by",
+            SettingId::PartitionBy,
             "Round robin spreads a hot key, but gives up its order.",
             &mut broker.partition_by,
             &keys,
@@ -565,14 +578,14 @@ fn visit_broker(form: &mut Form<'_>, broker: &mut Broker) {
 
     form.level = Level::More;
     form.optional(
-        "Backlog limit",
+        SettingId::BacklogLimit,
         "The most unacknowledged messages per consumer group.",
         &mut broker.capacity,
         10..=100_000,
     );
     if broker.capacity.is_some() {
         form.variant(
-            "When full",
+            SettingId::WhenFull,
             "Blocking pushes back on publishers.",
             &mut broker.when_full,
             &[(WhenFull::Reject, "Reject"), (WhenFull::Block, "Block")],
@@ -580,5 +593,9 @@ fn visit_broker(form: &mut Form<'_>, broker: &mut Broker) {
     }
 
     form.level = Level::Physics;
-    form.time("Publish time", "How long it takes to store a message.", &mut broker.publish_time);
+    form.time(
+        SettingId::PublishTime,
+        "How long it takes to store a message.",
+        &mut broker.publish_time,
+    );
 }

@@ -1,4 +1,4 @@
-//! Every setting's label, help, and range. A field that has no setting is never touched.
+//! Every setting's help and range. A field that has no setting is never touched.
 
 mod calls;
 mod components;
@@ -9,7 +9,7 @@ use std::ops::RangeInclusive;
 use hb_service_sim::Experiment;
 use hb_theory::Micros;
 
-use super::{Draft, Selection, Setting, form::Form, graph};
+use super::{Draft, Selection, Setting, SettingId, form::Form, graph};
 
 const SECOND: Micros = Micros::from_secs(1);
 
@@ -20,12 +20,12 @@ pub(super) fn list(draft: Draft<'_>, target: &Selection) -> Vec<Setting> {
     form.settings
 }
 
-/// Chooses an option of the setting with this label. An unknown label or option changes nothing.
+/// Chooses an option of a setting. Nothing changes if the selection lacks either.
 pub(super) fn set(
     draft: Draft<'_>,
     experiment: &mut Experiment,
     target: &Selection,
-    setting: &str,
+    setting: &SettingId,
     value: &str,
 ) -> Option<()> {
     let mut form = Form { change: Some((setting, value)), ..Form::default() };
@@ -46,7 +46,7 @@ fn visit(
         Selection::Table(name, index) => {
             let table = graph::table_mut(design, name, *index)?;
             form.optional(
-                "Rows expire after",
+                SettingId::RowTtl,
                 "A row expires this long after its last write, as a hold does.",
                 &mut table.ttl,
                 millis(100, 300_000),

@@ -7,7 +7,7 @@ use super::{SECOND, millis};
 use crate::{
     MAX_INSTANCES,
     edit::{
-        display_name,
+        SettingId, display_name,
         form::{Form, Level},
         graph,
     },
@@ -60,7 +60,7 @@ const FAULTS: [(FaultKind, &str); 20] = [
 pub(super) fn visit_run(form: &mut Form<'_>, design: &mut Design, workload: &mut Workload) {
     form.level = Level::More;
     form.number(
-        "Duration",
+        SettingId::Duration,
         "How much time to simulate.",
         &mut workload.duration,
         millis(1_000, 300_000),
@@ -68,7 +68,7 @@ pub(super) fn visit_run(form: &mut Form<'_>, design: &mut Design, workload: &mut
 
     let mut zones = design.zones.unwrap_or(1);
     let changed = form.count(
-        "Zones",
+        SettingId::Zones,
         "Each component’s instances are spread evenly across them.",
         &mut zones,
         1..=5,
@@ -93,7 +93,7 @@ pub(super) fn visit_traffic(
     let clients = design.clients.iter().map(|client| client.name.clone()).collect();
     let name = |client: &String| display_name(client);
     let help = "The client that sends these requests.";
-    let changed = form.menu("Client", help, &mut traffic.client, clients, &name);
+    let changed = form.menu(SettingId::Client, help, &mut traffic.client, clients, &name);
     if changed {
         // The weights were for the previous client's endpoints.
         traffic.mix.clear();
@@ -101,19 +101,19 @@ pub(super) fn visit_traffic(
 
     visit_start(form, "When the requests begin.", &mut traffic.start, end);
     form.optional(
-        "Stop",
+        SettingId::Stop,
         "Stop sending before the run ends.",
         &mut traffic.stop,
         Micros(end.0 / EARLIEST_STOP_DIVISOR)..=end,
     );
     form.optional(
-        "Sessions",
+        SettingId::Sessions,
         "Draw requests from this many returning users.",
         &mut traffic.sessions,
         1..=100_000,
     );
     form.number(
-        "Priority",
+        SettingId::Priority,
         "Priority queues serve the highest first.",
         &mut traffic.priority,
         0..=5,
@@ -134,7 +134,7 @@ fn visit_mix(form: &mut Form<'_>, design: &Design, traffic: &mut Traffic) {
         let mut weight = traffic.mix.get(name).copied().unwrap_or(default_weight);
 
         let changed = form.number(
-            &format!("Weight of {name}"),
+            SettingId::Weight(name.to_owned()),
             "Its share of requests, relative to the other weights.",
             &mut weight,
             0.0..=100.0,
@@ -156,7 +156,7 @@ fn visit_start(form: &mut Form<'_>, help: &'static str, start: &mut Micros, end:
     times.sort_unstable();
     times.dedup();
 
-    form.menu("Start", help, start, times, &Micros::to_string);
+    form.menu(SettingId::Start, help, start, times, &Micros::to_string);
 }
 
 fn visit_arrivals(form: &mut Form<'_>, arrivals: &mut Arrivals) {
@@ -174,7 +174,7 @@ fn visit_arrivals(form: &mut Form<'_>, arrivals: &mut Arrivals) {
         (INITIAL_CLOSED_LOOP, "Closed loop"),
     ];
     form.variant(
-        "Arrivals",
+        SettingId::Arrivals,
         "Only a closed loop slows down when the system does.",
         arrivals,
         &patterns,
@@ -182,24 +182,39 @@ fn visit_arrivals(form: &mut Form<'_>, arrivals: &mut Arrivals) {
 
     match arrivals {
         Arrivals::Constant(rate) | Arrivals::Poisson(rate) => {
-            form.number("Rate", "Requests per second.", rate, 1.0..=20_000.0);
+            form.number(SettingId::Rate, "Requests per second.", rate, 1.0..=20_000.0);
         }
         Arrivals::Ramp { from, to } => {
-            form.number("Initial rate", "Requests per second at the start.", from, 0.0..=20_000.0);
-            form.number("Final rate", "Requests per second at the end.", to, 0.0..=20_000.0);
+            form.number(
+                SettingId::InitialRate,
+                "Requests per second at the start.",
+                from,
+                0.0..=20_000.0,
+            );
+            form.number(
+                SettingId::FinalRate,
+                "Requests per second at the end.",
+                to,
+                0.0..=20_000.0,
+            );
         }
         Arrivals::Burst { size, every } => {
-            form.number("Burst size", "Requests that arrive together.", size, 1..=10_000);
-            form.optional("Repeat every", "The time between bursts.", every, millis(100, 60_000));
+            form.number(SettingId::BurstSize, "Requests that arrive together.", size, 1..=10_000);
+            form.optional(
+                SettingId::RepeatEvery,
+                "The time between bursts.",
+                every,
+                millis(100, 60_000),
+            );
         }
         Arrivals::Closed { users, think } => {
             form.number(
-                "Users",
+                SettingId::Users,
                 "Each waits for a response before sending again.",
                 users,
                 1..=10_000,
             );
-            form.time("Think time", "The wait before each request.", think);
+            form.time(SettingId::ThinkTime, "The wait before each request.", think);
         }
     }
 }
@@ -216,11 +231,11 @@ fn visit_keys(form: &mut Form<'_>, pattern: &mut Keys) {
         (Keys::Zipf { keys, exponent: 1.0 }, "Zipf"),
         (Keys::Hot { keys, share: INITIAL_HOT_SHARE }, "One hot key"),
     ];
-    form.variant("Keys", "Popular keys help caches and hurt shards.", pattern, &patterns);
+    form.variant(SettingId::Keys, "Popular keys help caches and hurt shards.", pattern, &patterns);
 
     if let Keys::Uniform(keys) | Keys::Zipf { keys, .. } | Keys::Hot { keys, .. } = pattern {
         form.number(
-            "Number of keys",
+            SettingId::NumberOfKeys,
             "Fewer keys mean more hits and more conflicts.",
             keys,
             1..=1_000_000,
@@ -228,14 +243,14 @@ fn visit_keys(form: &mut Form<'_>, pattern: &mut Keys) {
     }
     if let Keys::Zipf { exponent, .. } = pattern {
         form.number(
-            "Skew",
+            SettingId::Skew,
             "The Zipf exponent. At 0, all keys are equally popular.",
             exponent,
             0.0..=3.0,
         );
     }
     if let Keys::Hot { share, .. } = pattern {
-        form.percent("Hot key’s share", "The share of requests for that one key.", share);
+        form.percent(SettingId::HotKeyShare, "The share of requests for that one key.", share);
     }
 }
 
@@ -247,7 +262,7 @@ pub(super) fn visit_fault(form: &mut Form<'_>, design: &Design, end: Micros, fau
     visit_start(form, "When it happens.", &mut fault.at, end);
     if fault.kind.recovery().is_some() {
         form.optional(
-            "Recover after",
+            SettingId::RecoverAfter,
             "Otherwise, it lasts until the run ends.",
             &mut fault.duration,
             Micros(end.0 / SHORTEST_FAULT_DIVISOR)..=end,
@@ -257,28 +272,42 @@ pub(super) fn visit_fault(form: &mut Form<'_>, design: &Design, end: Micros, fau
 
 /// Declares what goes wrong, and how severely.
 fn visit_fault_kind(form: &mut Form<'_>, kind: &mut FaultKind) {
-    form.variant("Fault", "What goes wrong.", kind, &FAULTS);
+    form.variant(SettingId::Fault, "What goes wrong.", kind, &FAULTS);
 
     match kind {
         FaultKind::Slow(factor) => {
-            form.number("Factor", "How many times longer work takes.", factor, 1.2..=100.0);
+            form.number(
+                SettingId::SlowdownFactor,
+                "How many times longer work takes.",
+                factor,
+                1.2..=100.0,
+            );
         }
         FaultKind::Delay(delay) => {
-            form.number("Delay", "Added to each incoming request.", delay, millis(1, 10_000));
+            form.number(
+                SettingId::Delay,
+                "Added to each incoming request.",
+                delay,
+                millis(1, 10_000),
+            );
         }
         FaultKind::ErrorRate(rate) => {
-            form.percent("Error rate", "The share of requests that fail.", rate);
+            form.percent(SettingId::ErrorRate, "The share of requests that fail.", rate);
         }
         FaultKind::LostResponses(share) => {
-            form.percent("Share lost", "The work is done, but the caller sees a reset.", share);
+            form.percent(
+                SettingId::ShareLost,
+                "The work is done, but the caller sees a reset.",
+                share,
+            );
         }
         FaultKind::LateResponses { share, delay } => {
-            form.percent("Share late", "The share of responses that are delayed.", share);
-            form.number("Delay", "How late they are.", delay, millis(1, 10_000));
+            form.percent(SettingId::ShareLate, "The share of responses that are delayed.", share);
+            form.number(SettingId::Delay, "How late they are.", delay, millis(1, 10_000));
         }
         FaultKind::Lag(delay) | FaultKind::Reorder(delay) => {
             form.number(
-                "Delay",
+                SettingId::Delay,
                 "The longest that a write or a message is held back.",
                 delay,
                 millis(1, 10_000),
@@ -293,7 +322,8 @@ fn visit_fault_target(form: &mut Form<'_>, design: &Design, fault: &mut Fault) {
     let components = walk::components(design).map(|component| Some(component.name.to_owned()));
     let options = components.chain([None]).collect();
     let name = |component: &Option<String>| display_name(component.as_deref().unwrap_or("all"));
-    let changed = form.menu("Component", "Where it happens.", &mut fault.component, options, &name);
+    let changed =
+        form.menu(SettingId::Component, "Where it happens.", &mut fault.component, options, &name);
     if changed && fault.instance.is_some() {
         // The new component may have fewer instances, but it has a first one.
         fault.instance = fault.component.is_some().then_some(0);
@@ -304,17 +334,23 @@ fn visit_fault_target(form: &mut Form<'_>, design: &Design, fault: &mut Fault) {
         walk::components(design).find(|other| Some(other.name) == fault.component.as_deref());
     let instances = component.map_or(0, |component| component.instances().min(MAX_INSTANCES));
     let help = "A database’s first instance is its primary.";
-    visit_one_or_all(form, "Instance", help, &mut fault.instance, instances);
+    visit_one_or_all(form, SettingId::Instance, help, &mut fault.instance, instances);
 
     // A design without zones has none to choose from.
     let zones = design.zones.unwrap_or(0);
-    visit_one_or_all(form, "Zone", "Only the instances in this zone.", &mut fault.zone, zones);
+    visit_one_or_all(
+        form,
+        SettingId::Zone,
+        "Only the instances in this zone.",
+        &mut fault.zone,
+        zones,
+    );
 }
 
 /// Declares a choice of one of `count` things, shown as a number from 1, or `None` for all of them.
 fn visit_one_or_all(
     form: &mut Form<'_>,
-    label: &str,
+    id: SettingId,
     help: &'static str,
     index: &mut Option<usize>,
     count: usize,
@@ -324,5 +360,5 @@ fn visit_one_or_all(
         Some(index) => (index + 1).to_string(),
         None => "All".to_owned(),
     };
-    form.menu(label, help, index, options, &name);
+    form.menu(id, help, index, options, &name);
 }
