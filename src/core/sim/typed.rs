@@ -74,6 +74,11 @@ macro_rules! choices {
                 <Self as $crate::Choices>::OPTIONS[self as usize].label
             }
 
+            /// Returns the options without one, such as a metric that a lab doesn't list.
+            pub const fn options_except(omitted: Self) -> [$crate::Choice; Self::ALL.len() - 1] {
+                $crate::typed::without(<Self as $crate::Choices>::OPTIONS, omitted as usize)
+            }
+
             /// Returns all options and this one's index, for declaring a choice parameter.
             pub const fn as_default(self) -> (&'static [$crate::Choice], usize) {
                 (<Self as $crate::Choices>::OPTIONS, self as usize)
@@ -90,6 +95,18 @@ macro_rules! choices {
             }
         }
     )+};
+}
+
+/// Copies the `N` options that remain without the one at `omitted`, for [`choices!`].
+#[doc(hidden)]
+pub const fn without<const N: usize>(options: &[Choice], omitted: usize) -> [Choice; N] {
+    let mut kept = [Choice::new("", ""); N];
+    let mut index = 0;
+    while index < N {
+        kept[index] = options[if index < omitted { index } else { index + 1 }];
+        index += 1;
+    }
+    kept
 }
 
 /// An enum whose variants have an ID, a label, and help text. Implement it with [`choices!`].

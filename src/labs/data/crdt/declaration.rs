@@ -6,8 +6,7 @@ use super::world::Crdt;
 use super::{params, protocol, typing};
 use hb_sim::model_check::Limits;
 use hb_sim::{
-    ActionKind, Basis, Choices, Lab, Parameter, Reference, Run, Scenario, Symptom, TargetKind,
-    choices,
+    ActionKind, Basis, Lab, Parameter, Reference, Run, Scenario, Symptom, TargetKind, choices,
 };
 
 /// The declaration of the `crdt` lab.
@@ -22,8 +21,8 @@ pub static LAB: Lab = Lab {
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    // The last metric only grades a challenge, so it isn't listed.
-    metrics: Metric::OPTIONS.split_at(Metric::MilkRemovedLast as usize).0,
+    // This metric only grades a challenge, so it isn't listed.
+    metrics: &Metric::options_except(Metric::MilkRemovedLast),
     references: REFERENCES,
     nodes: |config| config.get(params::PHONES),
     node_name: |_, node| format!("Phone {}", node_letter(node)),

@@ -3,8 +3,7 @@
 use super::{Quorum, params};
 use hb_sim::protocol::faults;
 use hb_sim::{
-    ActionKind, Basis, Choices, Lab, ParameterOverride, Reference, Scenario, Symptom, TargetKind,
-    choices,
+    ActionKind, Basis, Lab, ParameterOverride, Reference, Scenario, Symptom, TargetKind, choices,
 };
 
 /// The `quorum` lab.
@@ -24,8 +23,8 @@ pub static LAB: Lab = Lab {
     scenarios: SCENARIOS,
     initial_scenario: Some(INITIAL),
     symptoms: SYMPTOMS,
-    // The last metric only grades a flashcard, so it isn't listed.
-    metrics: Metric::OPTIONS.split_at(Metric::AvailableOperations as usize).0,
+    // This metric only grades a drill, so it isn't listed.
+    metrics: &Metric::options_except(Metric::AvailableOperations),
     references: REFERENCES,
     experiment: Some(super::experiment),
     ..Lab::for_protocol::<Quorum>(

@@ -3,8 +3,8 @@
 use super::params::LATENCY_RANGE;
 use super::{LogicalClocks, params};
 use hb_sim::{
-    ActionKind, Basis, Choices, Config, Lab, MS, Parameter, Reference, Scenario, Symptom,
-    TargetKind, Unit, cast, choices,
+    ActionKind, Basis, Config, Lab, MS, Parameter, Reference, Scenario, Symptom, TargetKind, Unit,
+    cast, choices,
 };
 
 /// The declaration of the logical clocks lab.
@@ -14,8 +14,8 @@ pub static LAB: Lab = Lab {
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    // The last metric only grades a flashcard, so it isn't listed.
-    metrics: Metric::OPTIONS.split_at(Metric::Vector as usize).0,
+    // This metric only grades a drill, so it isn't listed.
+    metrics: &Metric::options_except(Metric::Vector),
     references: REFERENCES,
     // The outcome text describes happens-before, which doesn't depend on the timestamps.
     headline_invariants: Some(&[]),

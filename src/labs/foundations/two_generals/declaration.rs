@@ -3,7 +3,7 @@
 use super::params;
 use super::protocol::Generals;
 use hb_sim::protocol::faults;
-use hb_sim::{ActionKind, Basis, Choices, Lab, Reference, Scenario, Symptom, choices};
+use hb_sim::{ActionKind, Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The declaration of the Two Generals lab.
 pub static LAB: Lab = Lab {
@@ -14,8 +14,8 @@ pub static LAB: Lab = Lab {
     key_parameters: &[params::LENGTH.id(), params::LOST.id(), params::MESSENGERS.id()],
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    // The last metric only grades a challenge, so it isn't listed.
-    metrics: Metric::OPTIONS.split_at(Metric::Risk as usize).0,
+    // This metric only grades a challenge, so it isn't listed.
+    metrics: &Metric::options_except(Metric::Risk),
     references: REFERENCES,
     ..Lab::for_protocol::<Generals>(
         "two-generals",

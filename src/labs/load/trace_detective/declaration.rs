@@ -3,7 +3,7 @@
 use super::world::Investigation;
 use super::{invariants, offers, params};
 use hb_service_lab as service;
-use hb_sim::{Basis, Choices, Lab, Reference, Scenario, Symptom, choices};
+use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The distributed tracing lab.
 pub static LAB: Lab = Lab {
@@ -16,8 +16,8 @@ pub static LAB: Lab = Lab {
     node_name: |_, node| offers::node_name(node),
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    // The last metric only grades challenges, so it isn't listed.
-    metrics: Metric::OPTIONS.split_at(Metric::Seed as usize).0,
+    // This metric only grades challenges, so it isn't listed.
+    metrics: &Metric::options_except(Metric::Seed),
     references: REFERENCES,
     headline_invariants: Some(&[invariants::CORRECT]),
     ..service::declare::<Investigation>(

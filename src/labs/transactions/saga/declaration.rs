@@ -3,7 +3,7 @@
 use super::params;
 use super::protocol::Saga;
 use hb_sim::protocol::faults;
-use hb_sim::{ActionKind, Basis, Choices, Lab, Reference, Scenario, Symptom, TargetKind, choices};
+use hb_sim::{ActionKind, Basis, Lab, Reference, Scenario, Symptom, TargetKind, choices};
 
 /// The lab that runs an order as a saga, with either orchestration or choreography.
 pub static LAB: Lab = Lab {
@@ -17,8 +17,8 @@ pub static LAB: Lab = Lab {
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    // The last metric only grades questions, so it isn't listed.
-    metrics: Metric::OPTIONS.split_at(Metric::Undone as usize).0,
+    // This metric only grades questions, so it isn't listed.
+    metrics: &Metric::options_except(Metric::Undone),
     references: REFERENCES,
     ..Lab::for_protocol::<Saga>(
         "saga",
