@@ -20,26 +20,30 @@ const MAX_QUESTION_CHARS: usize = 330;
 struct Case {
     label: String,
     instance: LabFlashcard,
-    result: i64,
+    result: String,
 }
 
 impl Case {
     /// Panics if the lab flashcard's run is invalid. Many seeds produce the same run, so results
     /// are cached in `cache`.
-    fn simulate(run: &LabFlashcardTemplate, seed: u64, cache: &mut BTreeMap<String, i64>) -> Self {
+    fn simulate(
+        run: &LabFlashcardTemplate,
+        seed: u64,
+        cache: &mut BTreeMap<String, String>,
+    ) -> Self {
         let label = format!("{}/{} under seed {seed}", run.lab, run.id);
         let instance = run.instantiate(seed);
         let measure = || {
-            let result = Labs.metric(&run.lab, &instance.run, &instance.metric);
+            let result = Labs::answer(&run.lab, &instance);
             result.unwrap_or_else(|error| panic!("{label}: {error:?}"))
         };
         let key = format!("{} {}", instance.metric, instance.run);
-        let result = *cache.entry(key).or_insert_with(measure);
+        let result = cache.entry(key).or_insert_with(measure).clone();
         Self { label, instance, result }
     }
 
-    fn correct(&self) -> &Answer<i64> {
-        self.instance.correct_answer(self.result).unwrap()
+    fn correct(&self) -> &Answer {
+        self.instance.correct_answer(&self.result).unwrap()
     }
 }
 
@@ -70,15 +74,24 @@ fn lab_flashcards_have_one_answer_and_no_placeholders() {
         {
             assert!(!text.contains(['{', '}']), "{label}: {text}");
         }
-        let mut distances: Vec<_> = answers.map(|answer| answer.number.abs_diff(*result)).collect();
+        let mut distances: Vec<_> =
+            answers.map(|answer| answer.distance(result).unwrap_or(u64::MAX)).collect();
         distances.sort_unstable();
         // An approximate result must be close to one answer and far from the others.
-        let is_unambiguous = distances[0] * 2 <= distances[1] && distances[1] > 0;
+        let is_unambiguous = distances[0] <= distances[1] / 2 && distances[1] > 0;
         assert!(
             is_unambiguous,
             "{label}: result {result} does not match exactly one of {:?}",
             instance.answers
         );
+    }
+}
+
+#[test]
+fn misspelled_options_are_rejected() {
+    assert!(Labs.check_answer("saga", "outcome", "compensated").is_ok());
+    for (id, value) in [("outcome", "compensted"), ("outcom", "2"), ("refunds", "two")] {
+        assert!(Labs.check_answer("saga", id, value).is_err(), "{id}: {value}");
     }
 }
 

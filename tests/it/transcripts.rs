@@ -26,7 +26,7 @@ fn describe_links(list: &str, describe: fn(&str) -> String) -> String {
     links.map(|link| format!("{link}\n{}", describe(link))).collect()
 }
 
-/// Returns a scenario's events, its metrics, and its outcome wherever playback stops.
+/// Returns a scenario's events, its metrics and facts, and its outcome wherever playback stops.
 fn transcript(lab: &'static Lab, scenario: &Scenario) -> String {
     let run = Run::scenario(lab, scenario.id).unwrap();
     let mut text = format!("# {}: {}\n", scenario.name, scenario.prompt);
@@ -37,6 +37,11 @@ fn transcript(lab: &'static Lab, scenario: &Scenario) -> String {
         text.push_str(&format!("{id}: {number}\n"));
     }
     let history = (lab.engine.history)(&run);
+    for fact in (lab.engine.facts)() {
+        let value = history.fact(fact.id).unwrap();
+        text.push_str(&format!("{} is {value}\n", fact.id));
+        assert_eq!(fact.kind.parse(&value.to_string()), Some(value), "{}", fact.id);
+    }
     for at in BTreeSet::from([run.cursor, scenario.pause_at.unwrap_or(Micros::END), Micros::END]) {
         if let Some(outcome) = history.headline(at) {
             text.push_str(&format!("outcome at {at}: {outcome}\n"));

@@ -66,6 +66,11 @@ fn format_text(lab: &'static Lab) -> String {
         out.item(metric.id, &[&format!("{}: {}", metric.label, metric.help)]);
     }
 
+    out.section("Facts");
+    for fact in (lab.engine.facts)() {
+        out.item(fact.id, &[&format!("{}: {}", fact.label, fact.kind)]);
+    }
+
     out.section(&format!("References: {}", ReferenceCounts::new(lab.references).summary()));
     for reference in lab.references {
         out.reference(reference);

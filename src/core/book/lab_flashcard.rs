@@ -27,14 +27,14 @@ pub struct LabFlashcardTemplate {
     /// The visualization shown with the answer. Empty means the lab's first.
     #[serde(default, rename = "view")]
     pub visualization: String,
-    /// The metric to predict.
+    /// The metric or fact to predict.
     pub metric: String,
     /// The question that the reader answers.
     #[serde(rename = "ask")]
     pub prompt: String,
     /// The answer options.
     #[serde(rename = "options")]
-    pub answers: Vec<Answer<String>>,
+    pub answers: Vec<Answer>,
     /// An explanation that applies to every outcome.
     pub explanation: String,
     /// The variable tables, evaluated in order.
@@ -51,12 +51,11 @@ pub struct VariableTable {
     pub rows: Vec<Vec<String>>,
 }
 
-/// An answer option. `N` is either a number or a template that evaluates to one.
+/// An answer option.
 #[derive(Serialize, Deserialize, Clone, Debug, Default, PartialEq, Eq)]
-pub struct Answer<N> {
-    /// The metric value that this option represents.
-    #[serde(rename = "value")]
-    pub number: N,
+pub struct Answer {
+    /// The value of the metric or fact that this option represents.
+    pub value: String,
     /// The text that the reader sees.
     #[serde(rename = "text")]
     pub words: String,
@@ -72,36 +71,33 @@ pub struct LabFlashcard {
     pub run: String,
     /// The time up to which the run is narrated. Empty means no narration.
     pub at: String,
-    /// The metric to predict.
+    /// The metric or fact to predict.
     pub metric: String,
     /// The question, with its placeholders filled in.
     pub prompt: String,
     /// The answer options, in display order.
-    pub answers: Vec<Answer<i64>>,
+    pub answers: Vec<Answer>,
     /// The explanation of the outcome.
     pub explanation: String,
 }
 
 impl LabFlashcardTemplate {
-    /// Instantiates the lab flashcard with a seed. An option whose value doesn't evaluate to an
-    /// integer is left out.
+    /// Instantiates the lab flashcard with a seed.
     #[must_use]
     pub fn instantiate(&self, seed: u64) -> LabFlashcard {
         let bindings = self.bind_variables(seed);
         let interpolate = |text: &str| interpolate(text, &bindings);
 
-        let answer = |answer: &Answer<String>| {
-            Some(Answer {
-                number: interpolate(&answer.number).parse::<i64>().ok()?,
-                words: interpolate(&answer.words),
-                mistake: interpolate(&answer.mistake),
-            })
+        let answer = |answer: &Answer| Answer {
+            value: interpolate(&answer.value),
+            words: interpolate(&answer.words),
+            mistake: interpolate(&answer.mistake),
         };
-        let mut answers: Vec<_> = self.answers.iter().filter_map(answer).collect();
+        let mut answers: Vec<_> = self.answers.iter().map(answer).collect();
 
         // Rotate computed options. In declaration order, the correct one would always be in the
         // same position.
-        let has_placeholders = self.answers.iter().any(|option| option.number.contains('{'));
+        let has_placeholders = self.answers.iter().any(|option| option.value.contains('{'));
         if has_placeholders && !answers.is_empty() {
             let rotation = wrap_index(seed / SEEDS_PER_ROTATION, answers.len());
             answers.rotate_left(rotation);
@@ -115,6 +111,12 @@ impl LabFlashcardTemplate {
             answers,
             explanation: interpolate(&self.explanation),
         }
+    }
+
+    /// Instantiates it with each combination of variables.
+    pub fn variants(&self) -> impl Iterator<Item = LabFlashcard> {
+        let count: u64 = self.draws.iter().map(|table| table.rows.len().max(1) as u64).product();
+        (0..count).map(|seed| self.instantiate(seed))
     }
 
     /// Returns the variable bindings for a seed. Consecutive seeds produce all combinations equally
@@ -138,10 +140,24 @@ impl LabFlashcardTemplate {
 }
 
 impl LabFlashcard {
-    /// Returns the correct answer: the option closest to the run's result.
+    /// Returns the correct answer: the option that equals the run's result, or else the closest
+    /// number.
     #[must_use]
-    pub fn correct_answer(&self, result: i64) -> Option<&Answer<i64>> {
-        self.answers.iter().min_by_key(|answer| answer.number.abs_diff(result))
+    pub fn correct_answer(&self, result: &str) -> Option<&Answer> {
+        let distances =
+            self.answers.iter().filter_map(|answer| Some((answer, answer.distance(result)?)));
+        distances.min_by_key(|(_, distance)| *distance).map(|(answer, _)| answer)
+    }
+}
+
+impl Answer {
+    /// Returns how far it is from a run's result, or `None` if they differ and aren't both numbers.
+    #[must_use]
+    pub fn distance(&self, result: &str) -> Option<u64> {
+        match (self.value.parse::<i64>(), result.parse()) {
+            (Ok(value), Ok(result)) => Some(value.abs_diff(result)),
+            _ => (self.value == result).then_some(0),
+        }
     }
 }
 
@@ -215,7 +231,7 @@ mod tests {
 
     fn template() -> LabFlashcardTemplate {
         let answer = |number: &str| Answer {
-            number: number.to_owned(),
+            value: number.to_owned(),
             words: number.to_owned(),
             mistake: String::new(),
         };
@@ -243,8 +259,8 @@ mod tests {
         let card = template().instantiate((1 << 40) + 7);
 
         assert_eq!(card.run, "n=5;w=2;seed=1099511627783");
-        let numbers: Vec<_> = card.answers.iter().map(|answer| answer.number).collect();
-        assert_eq!(numbers, [5, 2, 7]);
+        let numbers: Vec<_> = card.answers.iter().map(|answer| answer.value.as_str()).collect();
+        assert_eq!(numbers, ["5", "2", "7"]);
     }
 
     #[test]
@@ -256,16 +272,26 @@ mod tests {
     }
 
     #[test]
+    fn a_fact_must_match_exactly() {
+        let answer = |value: &str| Answer { value: value.to_owned(), ..Answer::default() };
+        let answers = ["[1, 2]", "[2, 1]"].map(answer).to_vec();
+        let card = LabFlashcardTemplate { answers, ..template() }.instantiate(1);
+
+        assert_eq!(card.correct_answer("[2, 1]"), Some(&answer("[2, 1]")));
+        assert_eq!(card.correct_answer("[2]"), None);
+    }
+
+    #[test]
     fn nearest_answer_is_correct_in_any_position() {
         for seed in 1..30 {
             let card = template().instantiate(seed);
-            let max = card.answers.iter().map(|option| option.number).max();
-            assert_eq!(card.correct_answer(100).map(|option| option.number), max);
+            let max = card.answers.iter().max_by_key(|option| option.value.parse::<i64>().unwrap());
+            assert_eq!(card.correct_answer("100"), max);
         }
 
         // These seeds have the same variables, of which there are four combinations, but are in
         // different rotations.
-        let first = |seed| template().instantiate(seed).answers.first().map(|option| option.number);
+        let first = |seed| template().instantiate(seed).answers.first().cloned();
         assert_ne!(first(3), first(11));
     }
 }

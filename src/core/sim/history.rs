@@ -9,6 +9,7 @@ use serde::Serialize;
 
 use super::action::Action;
 use super::explanation::Explanation;
+use super::fact::FactValue;
 use super::invariant::{CheckTiming, Verdict};
 use super::run::Run;
 use super::typed::Choices;
@@ -245,6 +246,8 @@ pub trait DynHistory: Any + Debug + Send + Sync {
     fn verdicts(&self) -> &[Verdict];
     /// Returns the metric with this ID, if the lab has one and it's defined for the run.
     fn metric(&self, id: &str) -> Option<f64>;
+    /// Returns the fact with this ID, if the lab has one.
+    fn fact(&self, id: &str) -> Option<FactValue>;
     /// Explains the run up to `at`, or the whole run if it ends earlier. See [`World::explain`].
     fn explain(&self, at: Micros) -> Option<Explanation>;
     /// Returns the headline of the explanation at `at`.
@@ -260,6 +263,11 @@ pub trait DynHistory: Any + Debug + Send + Sync {
 impl<W: World> DynHistory for History<W> {
     fn metric(&self, id: &str) -> Option<f64> {
         W::metric(self, W::Metric::from_id(id)?)
+    }
+
+    fn fact(&self, id: &str) -> Option<FactValue> {
+        let fact = W::FACTS.iter().find(|fact| fact.info.id == id)?;
+        Some((fact.read)(self.last()))
     }
 
     fn event_count(&self) -> usize {

@@ -8,6 +8,7 @@ use super::batch::Batch;
 use super::config::Config;
 use super::declaration::{ParameterOverride, Reference, Scenario, Symptom};
 use super::export::{self, Format};
+use super::fact::FactInfo;
 use super::history::{DynHistory, History};
 use super::invariant::{CheckTiming, Property};
 use super::model_check::{DynModelChecker, Limits, ModelChecker};
@@ -188,6 +189,8 @@ pub struct Engine {
     pub all_metrics: &'static [Choice],
     /// Returns the named metrics at the end of the run. See [`World::metric`].
     pub exact_metrics: fn(&Run, &[&str]) -> Vec<Option<f64>>,
+    /// Returns the world's facts.
+    pub facts: fn() -> Vec<FactInfo>,
     /// Returns the end time of the run.
     pub end: fn(&Run) -> Micros,
     /// Returns the world's invariants.
@@ -210,6 +213,7 @@ impl Engine {
             export: |run, format| export::export(run, &History::<W>::simulate(run), format),
             all_metrics: W::Metric::OPTIONS,
             exact_metrics: measure::<W>,
+            facts: || W::FACTS.iter().map(|fact| fact.info).collect(),
             end: |run| History::<W>::simulate(run).end(),
             properties: describe_properties::<W>,
             violations: find_violations::<W>,
@@ -233,6 +237,15 @@ impl Engine {
     /// Like [`Self::metrics`], for a single metric.
     pub fn metric(&self, run: &Run, metric: &str) -> Option<i64> {
         self.metrics(run, &[metric])[0]
+    }
+
+    /// Returns a fact or a rounded metric, written as the value of a question's option.
+    pub fn answer(&self, run: &Run, id: &str) -> Option<String> {
+        let history = (self.history)(run);
+        match history.fact(id) {
+            Some(value) => Some(value.to_string()),
+            None => history.metric(id).map(|value| round(value).to_string()),
+        }
     }
 }
 
@@ -276,6 +289,11 @@ impl Lab {
     /// Looks up a parameter by ID.
     pub fn parameter(&self, id: &str) -> Option<&'static Parameter> {
         self.parameters.iter().find(|parameter| parameter.id == id)
+    }
+
+    /// Looks up a fact by ID.
+    pub fn fact(&self, id: &str) -> Option<FactInfo> {
+        (self.engine.facts)().into_iter().find(|fact| fact.id == id)
     }
 
     /// Looks up a scenario by ID.

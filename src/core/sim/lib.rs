@@ -32,6 +32,7 @@
 //!   Links, content files, and the CLI use string IDs, and looking one up can fail.
 //! - `World` (`world.rs`) is a simulation: state, an event queue, and invariants. `History`
 //!   (`history.rs`) is the result of running one.
+//! - `Fact` (`fact.rs`) is a result that isn't a quantity, such as how a transaction ended.
 //! - `Explanation` (`explanation.rs`) is what a lab says about one moment, and `Verdict`
 //!   (`invariant.rs`) is what the run has shown about an invariant.
 //! - `protocol/` is for message-passing algorithms. A `Protocol` supplies one node's event
@@ -66,6 +67,7 @@ pub mod declaration;
 pub mod divergence;
 pub mod explanation;
 pub mod export;
+pub mod fact;
 pub mod history;
 pub mod invariant;
 pub mod lab;
@@ -95,6 +97,7 @@ pub use declaration::{
 pub use divergence::{Divergence, first_divergence};
 pub use explanation::Explanation;
 pub use export::Format;
+pub use fact::{Fact, FactInfo, FactKind, FactValue};
 pub use hb_theory::cast;
 pub use hb_theory::{Micros, Random};
 pub use history::{DynHistory, Entry, History};

@@ -106,7 +106,7 @@ pub enum Kind {
 }
 
 /// An option of a choice parameter, or one of a lab's metrics.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Choice {
     /// The identifier used in links.
     pub id: &'static str,

@@ -63,17 +63,6 @@ pub fn dollars(amount: i64) -> String {
     format!("{sign}${}", format_thousands(amount.unsigned_abs()))
 }
 
-/// Concatenates single digits into a number, so 2, 3, and 1 become 231. Returns `None` if an input
-/// exceeds 9 or the result overflows.
-pub fn concat_digits(digits: impl IntoIterator<Item = u32>) -> Option<i64> {
-    digits.into_iter().try_fold(0_i64, |number, digit| {
-        if digit > 9 {
-            return None;
-        }
-        number.checked_mul(10)?.checked_add(digit.into())
-    })
-}
-
 /// Formats a metric with two decimal places, or none if both would be zero. A small one gets more.
 pub fn format_metric(value: f64) -> String {
     let places = decimal_places(value);
@@ -118,12 +107,5 @@ mod tests {
         let names = ["r1", "r2", "r3"];
         let lists = [0, 1, 2, 3].map(|count| join_names(&names[..count]));
         assert_eq!(lists, ["nobody", "r1", "r1 and r2", "r1, r2, and r3"]);
-    }
-
-    #[test]
-    fn concatenates_only_single_digits() {
-        assert_eq!(concat_digits([2, 3, 1]), Some(231));
-        assert_eq!(concat_digits([2, 10]), None);
-        assert_eq!(concat_digits([9; 30]), None);
     }
 }

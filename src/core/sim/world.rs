@@ -9,6 +9,7 @@ use super::action::{Action, ActionTarget};
 use super::config::Config;
 use super::explanation::Explanation;
 use super::export::Format;
+use super::fact::Fact;
 use super::history::History;
 use super::invariant::Property;
 use super::lab::Lab;
@@ -34,6 +35,9 @@ pub trait World: Clone + Debug + Send + Sync + 'static {
     type Event: Clone + Debug + PartialEq + Serialize + Send + Sync + 'static;
     /// The numbers measured from a completed run, declared with [`choices!`](crate::choices).
     type Metric: Choices;
+
+    /// The results of a completed run that aren't quantities.
+    const FACTS: &[Fact<Self>] = &[];
 
     /// Whether nothing worth watching happens between events, so playback can hurry through a gap.
     const IS_IDLE_BETWEEN_EVENTS: bool = false;

@@ -2,12 +2,26 @@
 
 use super::LABS;
 use hb_book::search::{LabText, RunText};
-use hb_book::{Catalog, CatalogError, LabInfo};
+use hb_book::{Catalog, CatalogError, LabFlashcard, LabInfo};
 use hb_sim::{Lab, Run, link};
 
 /// The catalog of all labs.
 #[derive(Clone, Copy, Debug)]
 pub struct Labs;
+
+impl Labs {
+    /// Simulates a lab flashcard's run, and returns the result that its options are compared with.
+    ///
+    /// # Errors
+    /// Fails if the run is invalid, or has no such result.
+    pub fn answer(lab: &str, card: &LabFlashcard) -> Result<String, CatalogError> {
+        let run = decode(lab, &card.run)?;
+        run.lab.engine.answer(&run, &card.metric).ok_or_else(|| CatalogError {
+            message: format!("the run has no value for `{}`", card.metric),
+            help: "name a metric or a fact that the run has".to_owned(),
+        })
+    }
+}
 
 impl Catalog for Labs {
     fn names(&self) -> Vec<String> {
@@ -20,6 +34,20 @@ impl Catalog for Labs {
 
     fn check_run(&self, lab: &str, run: &str) -> Result<(), CatalogError> {
         decode(lab, run).map(|_| ())
+    }
+
+    fn check_answer(&self, lab: &str, id: &str, value: &str) -> Result<(), CatalogError> {
+        let lab = find(lab)?;
+        let is_metric = lab.engine.all_metrics.iter().any(|metric| metric.id == id);
+
+        let help = match lab.fact(id) {
+            Some(fact) if fact.kind.parse(value).is_some() => return Ok(()),
+            Some(fact) => format!("write {}", fact.kind),
+            None if !is_metric => "name one of the lab's metrics or facts".to_owned(),
+            None if value.parse::<i64>().is_ok() => return Ok(()),
+            None => "write an integer".to_owned(),
+        };
+        Err(CatalogError { message: format!("`{id}` can't be `{value}`"), help })
     }
 
     fn metric(&self, lab: &str, run: &str, metric: &str) -> Result<i64, CatalogError> {
@@ -76,14 +104,16 @@ fn lab_card(lab: &'static Lab) -> LabInfo {
     }
 }
 
+fn find(lab: &str) -> Result<&'static Lab, CatalogError> {
+    super::lab(lab).ok_or_else(|| CatalogError {
+        message: format!("there is no lab {lab:?}"),
+        help: "name one of the labs".to_owned(),
+    })
+}
+
 /// Decodes a run from the book's content. It must be valid as written, so any notice is an error.
 fn decode(lab: &str, run: &str) -> Result<Run, CatalogError> {
-    let Some(lab) = super::lab(lab) else {
-        return Err(CatalogError {
-            message: format!("there is no lab {lab:?}"),
-            help: "name one of the labs".to_owned(),
-        });
-    };
+    let lab = find(lab)?;
 
     let decoded = link::decode(lab, run);
     match decoded.notices.first() {

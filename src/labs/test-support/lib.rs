@@ -88,6 +88,12 @@ macro_rules! lab_helpers {
             run.lab.engine.metric(&run, metric.id()).unwrap()
         }
 
+        /// Returns the fact with this ID.
+        #[allow(dead_code, reason = "not every module uses every helper")]
+        fn fact(link: &str, id: &str) -> hb_sim::FactValue {
+            hb_sim::DynHistory::fact(&simulate(link), id).unwrap()
+        }
+
         /// Returns the explanation at the link's cursor.
         #[allow(dead_code, reason = "not every module uses every helper")]
         fn explanation_of(link: &str) -> hb_sim::Explanation {

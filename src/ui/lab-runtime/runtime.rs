@@ -363,16 +363,15 @@ impl Runtime {
         }
     }
 
-    /// Simulates a prediction's run and writes the metric's value to the element. Writes nothing if
+    /// Simulates a prediction's run and writes its result to the element. Writes nothing if
     /// the lab fails to load.
     fn answer_prediction(&self, mount: HtmlElement) {
         let chunk = (self.loaders.lab)(attribute(&mount, LAB_ATTR));
         spawn_local(async move {
             if let Ok(Playable { lab, .. }) = chunk.await {
                 let run = link::decode(lab, &attribute(&mount, INITIAL_RUN_ATTR)).run;
-                let value = lab.engine.metric(&run, &attribute(&mount, METRIC_ATTR));
-                let text = value.map_or_else(String::new, |value| value.to_string());
-                set_attribute(&mount, ANSWER_ATTR, &text);
+                let value = lab.engine.answer(&run, &attribute(&mount, METRIC_ATTR));
+                set_attribute(&mount, ANSWER_ATTR, &value.unwrap_or_default());
             }
             lab_loader::notify_answered(&mount);
         });

@@ -13,7 +13,7 @@ use crate::practice::self_grade;
 use hb_components::dom::browser::{closest, copy_to_clipboard, query_all_in, target};
 use hb_components::dom::viewport;
 use hb_components::site::lab_loader::{
-    self, BundleState, FIGURE_ATTR, LAB_ATTR, LabsBundle, MetricResult, evaluate_metric,
+    self, BundleState, FIGURE_ATTR, LAB_ATTR, LabsBundle, evaluate_metric,
 };
 use hb_components::site::release::LoadFailure;
 use hb_components::site::study_store;
@@ -40,7 +40,7 @@ struct Prediction {
     section: Element,
     guess: RwSignal<Option<i64>>,
     /// The simulator's answer, or the reason it failed to load.
-    engine: RwSignal<Option<Result<MetricResult, LoadFailure>>>,
+    engine: RwSignal<Option<Result<Option<i64>, LoadFailure>>>,
 }
 
 /// Returns the names of the labs that a page shows in full, excluding figures.
@@ -170,7 +170,8 @@ impl Prediction {
             let section = section.clone();
             spawn_local(async move {
                 // The reader may have left the page by now.
-                engine.try_set(Some(evaluate_metric(&section).await));
+                let answer = evaluate_metric(&section).await;
+                engine.try_set(Some(answer.map(|text| text?.parse().ok())));
             });
         });
     }
@@ -187,11 +188,10 @@ impl Prediction {
                 _ => engine,
             };
 
-            let is_answer = |value| engine == Some(Ok(MetricResult::Number(value)));
+            let is_answer = |value| engine == Some(Ok(Some(value)));
             prediction.toggle_class("option-answer", is_answer);
             prediction.toggle_class("option-miss", |value| {
-                value == guess
-                    && matches!(engine, Some(Ok(MetricResult::Number(answer))) if answer != value)
+                value == guess && matches!(engine, Some(Ok(Some(answer))) if answer != value)
             });
 
             for verdict in query_all_in(&prediction.section, "[role=status]") {
@@ -241,13 +241,16 @@ pub fn copy_listing(event: &web_sys::Event) {
 }
 
 /// Returns the feedback message for a prediction.
-pub fn verdict_text(guess: i64, engine: Option<Result<MetricResult, LoadFailure>>) -> &'static str {
+pub fn verdict_text<T: Copy + PartialEq>(
+    guess: T,
+    engine: Option<Result<Option<T>, LoadFailure>>,
+) -> &'static str {
     match engine {
-        Some(Ok(MetricResult::Number(value))) if value == guess => {
+        Some(Ok(Some(value))) if value == guess => {
             "Correct. That’s what happened in the simulation."
         }
-        Some(Ok(MetricResult::Number(_))) => "Not quite. The simulation gave a different result.",
-        Some(Ok(MetricResult::None)) => "The simulator could not run this scenario.",
+        Some(Ok(Some(_))) => "Not quite. The simulation gave a different result.",
+        Some(Ok(None)) => "The simulator could not run this scenario.",
         Some(Err(LoadFailure::NewRelease)) => {
             "Couldn’t load the simulator because the book has been updated. \
              Reload the page and choose again."
@@ -289,9 +292,9 @@ mod tests {
     #[test]
     fn verdict_follows_engine_result() {
         let verdict = |answer| verdict_text(3, Some(answer));
-        assert!(verdict(Ok(MetricResult::Number(3))).starts_with("Correct"));
-        assert!(verdict(Ok(MetricResult::Number(4))).starts_with("Not quite"));
-        assert!(verdict(Ok(MetricResult::None)).contains("could not"));
+        assert!(verdict(Ok(Some(3))).starts_with("Correct"));
+        assert!(verdict(Ok(Some(4))).starts_with("Not quite"));
+        assert!(verdict(Ok(None)).contains("could not"));
         assert!(verdict_text(3, None).contains("Loading"));
         assert!(verdict(Err(LoadFailure::Network)).contains("Choose again"));
         let outdated = verdict(Err(LoadFailure::NewRelease));

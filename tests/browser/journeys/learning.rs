@@ -1,7 +1,7 @@
 //! Tests for the flashcards.
 
 use fantoccini::key::Key;
-use hb_book::{Catalog as _, LabFlashcard, LabFlashcardTemplate};
+use hb_book::{LabFlashcard, LabFlashcardTemplate};
 use hb_labs::catalog::Labs;
 use hb_study::{Document, Grade};
 use serde_json::json;
@@ -128,9 +128,9 @@ fn missed_run_card_returns_with_new_run() {
 /// Returns the question for `run` with `seed`, and the index of a wrong answer.
 fn question_with_wrong_answer(run: &LabFlashcardTemplate, seed: u64) -> (LabFlashcard, usize) {
     let instance = run.instantiate(seed);
-    let value = Labs.metric(&run.lab, &instance.run, &instance.metric).unwrap();
-    let correct = instance.correct_answer(value).unwrap().number;
-    let wrong = instance.answers.iter().position(|answer| answer.number != correct);
+    let value = Labs::answer(&run.lab, &instance).unwrap();
+    let correct = instance.correct_answer(&value).unwrap();
+    let wrong = instance.answers.iter().position(|answer| answer != correct);
     let wrong = wrong.unwrap();
     (instance, wrong)
 }

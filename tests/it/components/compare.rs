@@ -27,7 +27,7 @@ fn change_round_trips_and_rejects_invalid_text() {
 fn table_shows_results_of_both_runs() {
     let run = Run::scenario(&LAB, "fast-clock").unwrap();
     let other = apply_variation(&run, Variation::Parameter("offset", 0));
-    let rows = metric_rows(&run, &other);
+    let rows = result_rows(&run, &other);
     assert!(rows.contains(&("Final value", "1".to_owned(), "2".to_owned())), "{rows:?}");
     let history = |run: &Run| (LAB.engine.history)(run);
     let rows = verdict_rows(history(&run).verdicts(), history(&other).verdicts());

@@ -115,6 +115,10 @@ impl Catalog for FakeCatalog {
         Ok(())
     }
 
+    fn check_answer(&self, _: &str, _: &str, _: &str) -> Result<(), CatalogError> {
+        Ok(())
+    }
+
     fn metric(&self, _lab: &str, run: &str, metric: &str) -> Result<i64, CatalogError> {
         if metric == "lost-updates" {
             return Err(CatalogError {

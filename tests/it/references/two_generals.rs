@@ -1,6 +1,7 @@
 //! Validates how often one general attacks alone in `two-generals`.
 
-use hb_labs::two_generals::{Generals, LAB, analysis};
+use hb_labs::two_generals::analysis::{self, Attackers};
+use hb_labs::two_generals::{Generals, LAB};
 use hb_sim::model_check::{CheckStatus, DynModelChecker as _, Limits};
 use hb_sim::{Micros, Run, link};
 
@@ -28,17 +29,21 @@ fn no_message_chain_is_safe() -> String {
 
 fn secret_threshold_risk() -> String {
     const ROUNDS: usize = 10;
-    // 0 is neither general, 1 or 2 is one alone, and 3 is both.
+    let alone = [Attackers::OnlyA.into(), Attackers::OnlyB.into()];
     let attackers = |lost: usize, threshold: usize| {
         let text = format!("scenario=secret-threshold;lost={lost};secret={threshold}");
-        LAB.engine.metric(&link::decode_strict(&LAB, &text).unwrap(), "attackers").unwrap()
+        (LAB.engine.history)(&link::decode_strict(&LAB, &text).unwrap()).fact("attacker").unwrap()
     };
     for threshold in 1..=ROUNDS {
-        assert_eq!(attackers(0, threshold), 3, "no loss, threshold {threshold}");
+        assert_eq!(
+            attackers(0, threshold),
+            Attackers::Both.into(),
+            "no loss, threshold {threshold}"
+        );
     }
     let failures = (0..ROUNDS).map(|delivered| {
         let failing: Vec<usize> = (1..=ROUNDS)
-            .filter(|threshold| matches!(attackers(ROUNDS - delivered, *threshold), 1 | 2))
+            .filter(|threshold| alone.contains(&attackers(ROUNDS - delivered, *threshold)))
             .collect();
         expect_eq!(failing, [delivered + 1]);
         failing.len()

@@ -20,6 +20,13 @@ pub trait Catalog {
     /// Fails if the lab doesn't accept the run.
     fn check_run(&self, lab: &str, run: &str) -> Result<(), CatalogError>;
 
+    /// Validates the value of a lab flashcard's option.
+    ///
+    /// # Errors
+    ///
+    /// Fails unless the lab has a metric or a fact with this ID that can have the value.
+    fn check_answer(&self, lab: &str, id: &str, value: &str) -> Result<(), CatalogError>;
+
     /// Simulates a run and returns the value of a metric.
     ///
     /// # Errors

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 
 use serde::Deserialize;
 
-use super::Catalog;
 use super::problem::Problems;
 use super::source_text::{SourceFile, SourceText};
+use super::{Catalog, CatalogError};
 use crate::LabFlashcardTemplate;
 
 #[derive(Deserialize)]
@@ -46,7 +46,24 @@ pub(super) fn parse(
             let message = format!("the ID `{}` is used twice", card.id);
             problems.report(source.start(), message, "give each card its own ID");
         }
+        if let Err(CatalogError { message, help }) = check_answers(lab, card, catalog) {
+            problems.report(source.start(), format!("in `{}`, {message}", card.id), help);
+        }
     }
 
     cards.into_iter().map(|card| LabFlashcardTemplate { lab: lab.to_owned(), ..card }).collect()
+}
+
+/// Checks the value of every option, under every combination of variables.
+fn check_answers(
+    lab: &str,
+    template: &LabFlashcardTemplate,
+    catalog: &dyn Catalog,
+) -> Result<(), CatalogError> {
+    for card in template.variants() {
+        for answer in &card.answers {
+            catalog.check_answer(lab, &card.metric, &answer.value)?;
+        }
+    }
+    Ok(())
 }

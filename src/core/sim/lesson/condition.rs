@@ -28,6 +28,8 @@ pub struct Condition {
 enum Test {
     /// `stale-reads > 0` or `left-mean < right-mean`. It fails if a metric has no value in the run.
     Metric { id: String, operator: Operator, other: Operand },
+    /// `outcome is compensated` or `leader is not none`.
+    Fact { id: String, value: String, is_negated: bool },
     /// `setting timeout <= 50ms`, with the value as in a link.
     Setting { id: String, operator: Operator, value: String },
     /// `actions crash,pause = 0`. Without any kinds, it counts all of the run's actions.
@@ -116,6 +118,9 @@ impl<'a> Trial<'a> {
             (None, Test::Metric { id, .. } | Test::Varies(id)) => {
                 self.history().metric(id).map_or("no value".to_owned(), |value| value.to_string())
             }
+            (None, Test::Fact { id, .. }) => {
+                self.history().fact(id).map_or("no value".to_owned(), |value| format!("`{value}`"))
+            }
             (None, Test::Shows(_)) => format!("“{}”", self.summary()),
             (None, Test::Invariant { .. }) => {
                 format!("the violations {:?}", self.violations().collect::<Vec<_>>())
@@ -136,6 +141,11 @@ impl<'a> Trial<'a> {
                 let other = self.evaluate(other);
                 let values = self.history().metric(id).zip(other);
                 values.is_some_and(|(value, other)| operator.accepts(value, other))
+            }
+            Test::Fact { id, value, is_negated } => {
+                let expected = run.lab.fact(id).and_then(|fact| fact.kind.parse(value));
+                let is_equal = self.history().fact(id) == expected;
+                is_equal != *is_negated
             }
             Test::Setting { id, operator, value } => run.lab.parameter(id).is_some_and(|setting| {
                 let actual = run.lab.effective_value(&run.config, setting);
@@ -212,6 +222,12 @@ impl Condition {
 
 impl Test {
     fn parse(text: &str) -> Option<Self> {
+        if let Some((id, rest)) = text.split_once(" is ") {
+            let negated = rest.strip_prefix("not ");
+            let value = negated.unwrap_or(rest).to_owned();
+            return Some(Self::Fact { id: id.to_owned(), value, is_negated: negated.is_some() });
+        }
+
         let words: Vec<&str> = text.split(' ').collect();
         Some(match words[..] {
             [verb @ ("violates" | "keeps"), ref id @ ..] if id.len() <= 1 => Self::Invariant {
@@ -247,6 +263,10 @@ impl Test {
                 [id, other].into_iter().find(lacks_metric)
             }
             Self::Metric { id, .. } | Self::Varies(id) => Some(id).filter(lacks_metric),
+            Self::Fact { id, value, .. } => match lab.fact(id) {
+                Some(fact) => fact.kind.parse(value).is_none().then_some(value),
+                None => Some(id),
+            },
             Self::Setting { id, value, .. } => match lab.parameter(id) {
                 Some(setting) => setting.parse(value).is_err().then_some(value),
                 None => Some(id),
@@ -275,8 +295,8 @@ impl TryFrom<String> for Condition {
         match alternatives {
             Some(alternatives) => Ok(Self { text, alternatives }),
             None => Err(format!(
-                "`{text}` isn't a condition; write one such as `METRIC > 0`, `setting ID = VALUE`, \
-                 `actions KIND = 0`, or `violates INVARIANT`"
+                "`{text}` isn't a condition; write one such as `METRIC > 0`, `FACT is VALUE`, \
+                 `setting ID = VALUE`, `actions KIND = 0`, or `violates INVARIANT`"
             )),
         }
     }

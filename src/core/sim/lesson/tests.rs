@@ -6,6 +6,7 @@ use super::*;
 fn conditions_survive_formatting() {
     for text in [
         "stale-reads >= 1.5",
+        "vector is [2, 1, 3] or leader is not none",
         "last-read varies",
         "shows Commit or abort",
         "setting n != 3 or actions crash,pause = 0 or keeps one-leader",

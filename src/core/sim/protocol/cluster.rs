@@ -15,6 +15,7 @@ use crate::action::{Action, ActionTarget};
 use crate::config::Config;
 use crate::explanation::Explanation;
 use crate::export::Format;
+use crate::fact::Fact;
 use crate::history::History;
 use crate::invariant::Property;
 use crate::lab::Lab;
@@ -512,6 +513,7 @@ impl<P: Protocol> World for Cluster<P> {
     type Event = Event<P>;
     type Metric = P::Metric;
 
+    const FACTS: &[Fact<Self>] = P::FACTS;
     const IS_IDLE_BETWEEN_EVENTS: bool = true;
 
     fn lab() -> &'static Lab {

@@ -40,6 +40,7 @@ use super::action::{Action, ActionTarget};
 use super::config::Config;
 use super::explanation::Explanation;
 use super::export::Format;
+use super::fact::Fact;
 use super::history::History;
 use super::invariant::Property;
 use super::lab::Lab;
@@ -68,6 +69,9 @@ pub trait Protocol: Clone + Debug + PartialEq + Send + Sync + 'static {
     type Note: Clone + Debug + PartialEq + Serialize + Send + Sync + 'static;
     /// The numbers measured from a completed run, declared with [`choices!`](crate::choices).
     type Metric: Choices;
+
+    /// The results of a completed run that aren't quantities.
+    const FACTS: &[Fact<Cluster<Self>>] = &[];
 
     /// Returns the lab's declaration.
     fn lab() -> &'static Lab;

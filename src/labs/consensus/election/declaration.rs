@@ -39,9 +39,6 @@ choices! {
         /// How many nodes think they are leader at the end of the run, with or without enough
         /// followers.
         SelfDeclaredLeaders = ("self-declared-leaders", "Self-declared leaders"),
-        /// The active leader’s node number at the end of the run, or 0 if there is none or more
-        /// than one.
-        Leader = ("leader", "Leader"),
         /// Election messages, excluding the winner’s announcement. Messages to crashed nodes count.
         MessagesToDecide = ("messages-to-decide", "Messages to decide"),
         /// Election messages, including the winner’s announcement. Heartbeats, acks, and writes

@@ -1,13 +1,24 @@
-//! The numbers measured from a whole run.
+//! The numbers and facts measured from a whole run.
 
 use hb_sim::protocol::{Cluster, Event};
-use hb_sim::{Entry, History, Micros};
+use hb_sim::{Entry, Fact, FactKind, FactValue, History, Micros};
 
 use super::cost::count_messages;
 use super::invariants::{active_leaders, self_declared_leaders};
 use super::narration::Note;
 use super::writes::WriteNote;
 use super::{Election, Metric};
+
+/// The results that aren't quantities.
+pub(super) const FACTS: &[Fact<Cluster<Election>>] =
+    &[Fact::new("leader", "Sole active leader", FactKind::Node, sole_leader)];
+
+fn sole_leader(world: &Cluster<Election>) -> FactValue {
+    match active_leaders(world)[..] {
+        [leader] => FactValue::Node(leader),
+        _ => FactValue::None,
+    }
+}
 
 /// Returns the value of the named metric at the end of the run.
 pub(super) fn metric(history: &History<Cluster<Election>>, metric: Metric) -> Option<f64> {
@@ -19,11 +30,6 @@ pub(super) fn metric(history: &History<Cluster<Election>>, metric: Metric) -> Op
         Metric::MessagesToDecide => f64::from(counts().election),
         Metric::Messages => f64::from(counts().total()),
         Metric::AcknowledgedWrites => history.entries().iter().filter(is_write_ack).count() as f64,
-        Metric::Leader => match &active_leaders(world)[..] {
-            [leader] => f64::from(*leader),
-            // The metric is defined as 0, which is no node's ID, unless exactly one is active.
-            _ => 0.0,
-        },
     })
 }
 

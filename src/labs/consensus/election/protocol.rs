@@ -15,7 +15,8 @@ use super::{Metric, invariants, metrics, narration, offers};
 use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{
-    Action, ActionTarget, Config, Explanation, History, Lab, Micros, Offer, Property, Run, cast,
+    Action, ActionTarget, Config, Explanation, Fact, History, Lab, Micros, Offer, Property, Run,
+    cast,
 };
 use hb_theory::clocks::Clock;
 
@@ -216,6 +217,8 @@ impl Protocol for Election {
     type Timer = Timer;
     type Note = Note;
     type Metric = Metric;
+
+    const FACTS: &[Fact<Cluster<Self>>] = metrics::FACTS;
 
     fn lab() -> &'static Lab {
         &LAB

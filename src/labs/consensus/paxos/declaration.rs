@@ -30,9 +30,6 @@ pub static LAB: Lab = Lab {
 choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
-        /// 0: none; 1: gold; 2: blue; 3: purple; 4: two values. For a log, this refers to the first
-        /// slot.
-        Chosen = ("chosen", "Chosen value"),
         /// How long it took to choose a value, in milliseconds.
         DecisionTime = ("decision-time", "Time to decide (ms)"),
         /// How many ballots were started.

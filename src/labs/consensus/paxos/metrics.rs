@@ -1,14 +1,14 @@
-//! The numbers measured from a whole run.
+//! The numbers and facts measured from a whole run.
 
 use hb_sim::protocol::Cluster;
-use hb_sim::{History, choices};
+use hb_sim::{Fact, FactKind, History, choices};
 
 use super::ballots::ballot_summaries;
 use super::queries::{chosen_values, decided_slots, decision_time, informed_count};
 use super::{FIRST_SLOT, Metric, Paxos};
 
 choices! {
-    /// What was chosen in the first slot. Metrics report it as the variant's position.
+    /// What was chosen in the first slot.
     pub enum Chosen {
         /// No proposer's value.
         Nothing = ("nothing", "nothing"),
@@ -37,12 +37,15 @@ fn chosen(world: &Cluster<Paxos>) -> Chosen {
     }
 }
 
+/// The results that aren't quantities.
+pub(super) const FACTS: &[Fact<Cluster<Paxos>>] =
+    &[Fact::new("chosen", "Chosen value", FactKind::of::<Chosen>(), |world| chosen(world).into())];
+
 /// Returns the value of the named metric at the end of a run.
 pub(super) fn metric(history: &History<Cluster<Paxos>>, metric: Metric) -> Option<f64> {
     let world = history.last();
     let params = world.protocol().params();
     Some(match metric {
-        Metric::Chosen => f64::from(chosen(world) as u8),
         Metric::DecisionTime => (decision_time(params, history.entries())?.0 / 1_000) as f64,
         Metric::Ballots => ballot_summaries(params, history.entries()).len() as f64,
         Metric::DecidedSlots => decided_slots(world) as f64,

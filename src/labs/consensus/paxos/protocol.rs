@@ -12,7 +12,7 @@ use super::proposer::{Phase, Proposer};
 use super::{Ballot, Metric, Proposal, Proposals, Slot, invariants, metrics, names, offers};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{
-    ActionTarget, Config, Explanation, History, Lab, Micros, Offer, Property, Random, Run,
+    ActionTarget, Config, Explanation, Fact, History, Lab, Micros, Offer, Property, Random, Run,
 };
 
 /// The Paxos protocol and its parameters.
@@ -67,6 +67,8 @@ impl Protocol for Paxos {
     type Timer = Timer;
     type Note = Note;
     type Metric = Metric;
+
+    const FACTS: &[Fact<Cluster<Self>>] = metrics::FACTS;
 
     fn lab() -> &'static Lab {
         &LAB

@@ -13,16 +13,16 @@ hb_test_support::lab_helpers!(Cluster<Paxos>);
 
 #[test]
 fn each_broken_rule_allows_two_values() {
-    let chosen = |run: &str| Chosen::ALL[usize::try_from(metric(run, Metric::Chosen)).unwrap()];
+    let chosen = |run: &str| fact(run, "chosen");
 
-    assert_eq!(chosen("scenario=competing-values"), Chosen::Blue);
+    assert_eq!(chosen("scenario=competing-values"), Chosen::Blue.into());
     for unsafe_rule in ["value-rule=own", "value-rule=reported", "value-rule=majority"] {
         let run = format!("scenario=competing-values;{unsafe_rule}");
-        assert_eq!(chosen(&run), Chosen::Several, "{unsafe_rule}");
+        assert_eq!(chosen(&run), Chosen::Several.into(), "{unsafe_rule}");
     }
 
-    assert_eq!(chosen("scenario=forgotten-promise"), Chosen::Several);
-    assert_eq!(chosen("scenario=forgotten-promise;durable=on"), Chosen::Blue);
+    assert_eq!(chosen("scenario=forgotten-promise"), Chosen::Several.into());
+    assert_eq!(chosen("scenario=forgotten-promise;durable=on"), Chosen::Blue.into());
 }
 
 /// The duel in the consensus chapter, where each accept request arrives 5 ms too late.

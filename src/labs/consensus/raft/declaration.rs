@@ -34,8 +34,6 @@ pub static LAB: Lab = Lab {
 choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
-        /// The leader’s server number at the end of the run, or 0 if there is no leader.
-        Leader = ("leader", "Leader"),
         /// How many servers think they are leader at the end of the run.
         Leaders = ("leaders", "Concurrent leaders"),
         /// The highest term any server has reached.

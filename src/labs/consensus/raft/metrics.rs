@@ -1,7 +1,7 @@
-//! The numbers measured from a whole run.
+//! The numbers and facts measured from a whole run.
 
 use hb_sim::protocol::{Cluster, EventKind};
-use hb_sim::{History, Micros};
+use hb_sim::{Fact, FactKind, FactValue, History, Micros};
 
 use super::client::Operation;
 use super::invariants::missed_operation;
@@ -11,8 +11,14 @@ use super::queries::{clients, leader, leaders, servers};
 use super::roster::S1;
 use super::{Metric, Note, Raft};
 
+/// The results that aren't quantities.
+pub(super) const FACTS: &[Fact<Cluster<Raft>>] =
+    &[Fact::new("leader", "Leader", FactKind::Node, |world| {
+        leader(world).map_or(FactValue::None, |(node, _)| FactValue::Node(node - S1 + 1))
+    })];
+
 /// Returns the value of the named metric at the end of a run. A metric is 0 if what it measures,
-/// such as a leader or a read, doesn't exist.
+/// such as a read, doesn't exist.
 pub(super) fn metric(history: &History<Cluster<Raft>>, metric: Metric) -> Option<f64> {
     let world = history.last();
     let completed = || {
@@ -22,7 +28,6 @@ pub(super) fn metric(history: &History<Cluster<Raft>>, metric: Metric) -> Option
     let reads = || completed().filter(|operation| matches!(operation.op, ClientOp::Read(_)));
 
     Some(match metric {
-        Metric::Leader => leader(world).map_or(0.0, |(node, _)| (node - S1 + 1).into()),
         Metric::Leaders => leaders(world).count() as f64,
         Metric::Term => {
             servers(world).map(|(_, server)| server.current_term).max().unwrap_or(0).into()

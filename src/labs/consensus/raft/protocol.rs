@@ -26,7 +26,7 @@ use hb_sim::protocol::{
     Cluster, Context, Envelope, Event, InspectorFields, Label, Layout, NodeDecorations, NodeId,
     Permutation, Protocol,
 };
-use hb_sim::{Explanation, Offer, Run};
+use hb_sim::{Explanation, Fact, Offer, Run};
 use hb_theory::histories::{self, Register};
 use hb_theory::time::Micros;
 
@@ -148,6 +148,8 @@ impl Protocol for Raft {
     type Timer = Timer;
     type Note = Note;
     type Metric = Metric;
+
+    const FACTS: &[Fact<Cluster<Self>>] = metrics::FACTS;
 
     fn lab() -> &'static Lab {
         &LAB

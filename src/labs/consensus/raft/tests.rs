@@ -4,6 +4,7 @@
 use super::log::Index;
 use super::queries::{leader, operations, servers};
 use super::*;
+use hb_sim::FactValue;
 use hb_sim::export::Format;
 use hb_sim::model_check::{CheckStatus, Counterexample, DynModelChecker, Limits};
 use hb_sim::protocol::{Cluster, Trace};
@@ -76,7 +77,7 @@ fn simultaneous_timeouts_split_vote() {
 
 #[test]
 fn longest_log_can_lose_election() {
-    assert_eq!(metric("scenario=longest", Metric::Leader), 2);
+    assert_eq!(fact("scenario=longest", "leader"), FactValue::Node(2));
 }
 
 #[test]
@@ -133,7 +134,7 @@ fn rejoining_server_deposes_leader_without_pre_vote() {
     assert!(metric("scenario=rejoin", Metric::Term) > 2);
 
     assert_eq!(metric("scenario=prevote", Metric::Elected), 1);
-    assert_eq!(metric("scenario=prevote", Metric::Leader), 1);
+    assert_eq!(fact("scenario=prevote", "leader"), FactValue::Node(1));
     assert!(metric("scenario=rejoin", Metric::Elected) > 1);
 }
 
@@ -208,7 +209,7 @@ fn joint_consensus_replaces_servers_and_leader() {
         ],
     );
 
-    assert_eq!(metric(text, Metric::Leader), 3);
+    assert_eq!(fact(text, "leader"), FactValue::Node(3));
     assert_eq!(violations(text), Vec::<&str>::new());
 }
 
@@ -255,7 +256,7 @@ fn history_is_linearizable_without_local_reads() {
 #[test]
 fn minority_entry_is_overwritten() {
     let text = "scenario=partition";
-    assert_eq!((metric(text, Metric::Leader), metric(text, Metric::Writes)), (3, 3));
+    assert_eq!((fact(text, "leader"), metric(text, Metric::Writes)), (FactValue::Node(3), 3));
     assert_transcript(text, &["appends x = 101 at index 3", "fully healed", "discards"]);
 }
 

@@ -124,7 +124,7 @@ const SYMPTOMS: &[Symptom] = &[
 choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
-        /// 4 if the history is linearizable, 3 if sequential, 2 if causal, and 1 if only PRAM.
+        /// How many of the linearizable, sequential, causal, and PRAM models allow the history.
         Models = ("models", "Models satisfied"),
         /// Size of a minimal set of operations that violates the selected model, counting each
         /// read with its write; 0 if the model holds.

@@ -9,6 +9,7 @@ pub mod conflict;
 mod declaration;
 pub mod edit;
 mod explanation;
+mod facts;
 pub mod import;
 mod invariants;
 mod offers;

@@ -11,10 +11,10 @@ use super::explanation::verdict;
 use super::operation::{self, OpSet, Operation};
 use super::order::Model;
 use super::outcome::Outcome;
-use super::{Metric, invariants, params};
+use super::{Metric, facts, invariants, params};
 use hb_sim::{
-    Config, EventClass, Explanation, History, Importance, Lab, MS, Micros, Property, Queue, Run,
-    World, join_names,
+    Config, EventClass, Explanation, Fact, History, Importance, Lab, MS, Micros, Property, Queue,
+    Run, World, join_names,
 };
 
 /// A history and how much of it has completed.
@@ -76,6 +76,8 @@ impl World for Checker {
     type Scheduled = usize;
     type Event = Event;
     type Metric = Metric;
+
+    const FACTS: &[Fact<Self>] = facts::FACTS;
 
     fn lab() -> &'static Lab {
         &LAB

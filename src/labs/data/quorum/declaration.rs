@@ -23,8 +23,6 @@ pub static LAB: Lab = Lab {
     scenarios: SCENARIOS,
     initial_scenario: Some(INITIAL),
     symptoms: SYMPTOMS,
-    // This metric only grades a drill, so it isn't listed.
-    metrics: &Metric::options_except(Metric::AvailableOperations),
     references: REFERENCES,
     experiment: Some(super::experiment),
     ..Lab::for_protocol::<Quorum>(
@@ -66,8 +64,6 @@ choices! {
         /// The fewest replicas that strict write and read quorums share: W + R − N, or 0 if they
         /// can miss each other.
         Overlap = ("overlap", "Quorum overlap"),
-        /// 1 if only writes complete, 2 if only reads do, 3 if both do, and 0 if neither does.
-        AvailableOperations = ("works", "Available operations"),
     }
 }
 

@@ -1,10 +1,41 @@
-//! The numbers measured from a whole run.
+//! The numbers and facts measured from a whole run.
 
 use super::nodes::replica_versions;
 use super::operations::{self, Operation, newest_read_before, newest_write_before};
 use super::{Message, Metric, Node, Note, Quorum};
 use hb_sim::protocol::{Cluster, EventKind, NodeId};
-use hb_sim::{History, Micros};
+use hb_sim::{Fact, FactKind, History, Micros, choices};
+
+/// The results that aren't quantities.
+pub(super) const FACTS: &[Fact<Cluster<Quorum>>] =
+    &[Fact::new("available", "Operations that complete", FactKind::of::<Available>(), |world| {
+        available(world).into()
+    })];
+
+choices! {
+    /// Which kinds of operation completed at least once.
+    pub enum Available {
+        /// No operation completed.
+        Neither = ("neither", "none"),
+        /// A write completed, but no read did.
+        Writes = ("only-writes", "only writes"),
+        /// A read completed, but no write did.
+        Reads = ("only-reads", "only reads"),
+        /// A read and a write completed.
+        Both = ("both", "reads and writes"),
+    }
+}
+
+fn available(world: &Cluster<Quorum>) -> Available {
+    let can_write = operations::writes(world).any(|write| write.has_returned());
+    let can_read = operations::reads(world).any(|read| read.has_returned());
+    match (can_write, can_read) {
+        (false, false) => Available::Neither,
+        (true, false) => Available::Writes,
+        (false, true) => Available::Reads,
+        (true, true) => Available::Both,
+    }
+}
 
 /// Returns the value of the named metric at the end of a run.
 pub(super) fn metric(history: &History<Cluster<Quorum>>, metric: Metric) -> Option<f64> {
@@ -26,12 +57,6 @@ pub(super) fn metric(history: &History<Cluster<Quorum>>, metric: Metric) -> Opti
             last.map_or(0.0, |read| read.version.into())
         }
         Metric::AcknowledgedWrites => writes().count() as f64,
-        // Flashcards need one number: 0 = neither, 1 = only writes, 2 = only reads, 3 = both.
-        Metric::AvailableOperations => {
-            let can_write = writes().next().is_some();
-            let can_read = reads().next().is_some();
-            f64::from(u8::from(can_write) + 2 * u8::from(can_read))
-        }
         Metric::WriteLatencyUs => first_latency(writes())?.signed() as f64,
         Metric::ReadLatencyUs => first_latency(reads())?.signed() as f64,
         Metric::Repairs => events().filter(|event| delivers_repair(&event.kind)).count() as f64,

@@ -10,7 +10,7 @@ use super::{
 };
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{
-    Action, ActionTarget, Config, Explanation, Format, History, Lab, Micros, Offer, Property,
+    Action, ActionTarget, Config, Explanation, Fact, Format, History, Lab, Micros, Offer, Property,
     Random, Run,
 };
 use hb_theory::histories::{self, Register};
@@ -41,6 +41,8 @@ impl Protocol for Quorum {
     type Timer = Timer;
     type Note = Note;
     type Metric = Metric;
+
+    const FACTS: &[Fact<Cluster<Self>>] = metrics::FACTS;
 
     fn lab() -> &'static Lab {
         &LAB

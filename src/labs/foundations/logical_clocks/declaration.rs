@@ -14,8 +14,6 @@ pub static LAB: Lab = Lab {
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    // This metric only grades a drill, so it isn't listed.
-    metrics: &Metric::options_except(Metric::Vector),
     references: REFERENCES,
     // The outcome text describes happens-before, which doesn't depend on the timestamps.
     headline_invariants: Some(&[]),
@@ -53,8 +51,6 @@ choices! {
         HybridFalseOrders = ("hybrid-false-orders", "False orderings (HLC)"),
         /// Number of events on the longest causal path, which equals the highest Lamport timestamp.
         LongestPath = ("longest-path", "Longest causal path"),
-        /// The selected event’s vector timestamp, one digit per process.
-        Vector = ("vector", "Vector timestamp"),
     }
 }
 

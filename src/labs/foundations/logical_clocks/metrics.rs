@@ -1,12 +1,21 @@
-//! The numbers measured from a whole run.
+//! The numbers and facts measured from a whole run.
 
 use std::cmp::Ordering;
 
-use hb_sim::prose::concat_digits;
+use hb_sim::{Fact, FactKind, FactValue};
 use hb_theory::causality::pairs;
 
 use super::analysis::{compare_pairs, computation};
 use super::{ClockKind, LogicalClocks, Metric};
+
+/// The results that aren't quantities.
+pub(super) const FACTS: &[Fact<LogicalClocks>] =
+    &[Fact::new("vector", "Selected event’s vector", FactKind::List, selected_vector)];
+
+fn selected_vector(world: &LogicalClocks) -> FactValue {
+    let event = world.selected_event().and_then(|index| world.events().get(index));
+    event.map_or(FactValue::None, |event| FactValue::List(event.timestamps.vector.0.clone()))
+}
 
 /// Returns the named metric for a finished run.
 pub(super) fn metric(world: &LogicalClocks, metric: Metric) -> Option<f64> {
@@ -35,11 +44,6 @@ pub(super) fn metric(world: &LogicalClocks, metric: Metric) -> Option<f64> {
             // A Lamport timestamp counts the events on the longest path that ends at its event.
             let lengths = world.events().iter().map(|event| event.timestamps.lamport.0);
             lengths.max().unwrap_or(0) as f64
-        }
-        // Flashcards need a single number, so [2,3,1] is encoded as 231.
-        Metric::Vector => {
-            let event = world.events().get(world.selected_event()?)?;
-            concat_digits(event.timestamps.vector.0.iter().copied())? as f64
         }
     })
 }

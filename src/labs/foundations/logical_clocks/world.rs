@@ -8,8 +8,8 @@ use super::timestamps::{ClockKind, Timestamps};
 use super::{Metric, analysis, invariants, metrics, offers, params};
 use hb_sim::export::shiviz_event;
 use hb_sim::{
-    Action, ActionTarget, Config, EventClass, Explanation, Format, History, Lab, MS, Micros, Offer,
-    Property, Queue, Run, World,
+    Action, ActionTarget, Config, EventClass, Explanation, Fact, Format, History, Lab, MS, Micros,
+    Offer, Property, Queue, Run, World,
 };
 use hb_theory::causality::MessageId;
 use hb_theory::clocks::Reading;
@@ -311,6 +311,8 @@ impl World for LogicalClocks {
     type Scheduled = Scheduled;
     type Event = Event;
     type Metric = Metric;
+
+    const FACTS: &[Fact<Self>] = metrics::FACTS;
 
     fn lab() -> &'static Lab {
         &LAB

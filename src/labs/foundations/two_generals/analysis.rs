@@ -5,14 +5,14 @@ use hb_sim::choices;
 use hb_sim::protocol::{Cluster, NodeId};
 
 choices! {
-    /// Who attacks. Metrics report it as the variant's position.
+    /// Who attacks.
     pub enum Attackers {
         /// Neither general.
         Neither = ("neither", "neither"),
         /// A, without B.
-        OnlyA = ("a", "A alone"),
+        OnlyA = ("a-alone", "A alone"),
         /// B, without A.
-        OnlyB = ("b", "B alone"),
+        OnlyB = ("b-alone", "B alone"),
         /// Both generals.
         Both = ("both", "both"),
     }

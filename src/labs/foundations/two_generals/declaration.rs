@@ -73,8 +73,6 @@ choices! {
         Alone = ("alone", "One attacks alone"),
         /// 1 if both attack.
         Both = ("both", "Both attack"),
-        /// 0: neither; 1: A alone; 2: B alone; 3: both.
-        Attackers = ("attackers", "Who attacks"),
         /// Messengers that the acknowledgment protocol sends if every message gets through.
         TotalMessengers = ("total-messengers", "Total messengers"),
         /// Of 1,000 runs of the acknowledgment protocol, how many are expected to end with one

@@ -1,10 +1,27 @@
-//! The numbers measured from a whole run.
+//! The numbers and facts measured from a whole run.
 
 use hb_sim::protocol::Cluster;
+use hb_sim::{Fact, FactKind};
 
 use super::Metric;
 use super::analysis::{Attackers, attackers, solo_attack_probability};
 use super::protocol::{A, Generals};
+
+/// The results that aren't quantities.
+pub(super) const FACTS: &[Fact<Cluster<Generals>>] =
+    &[Fact::new("attacker", "Who attacks", FactKind::of::<Attackers>(), |world| {
+        who_attacks(world).into()
+    })];
+
+/// Returns which of the generals attack.
+pub(super) fn who_attacks(world: &Cluster<Generals>) -> Attackers {
+    match attackers(world)[..] {
+        [] => Attackers::Neither,
+        [A] => Attackers::OnlyA,
+        [_] => Attackers::OnlyB,
+        _ => Attackers::Both,
+    }
+}
 
 /// Returns the named metric for a finished run.
 pub(super) fn metric(world: &Cluster<Generals>, metric: Metric) -> Option<f64> {
@@ -14,15 +31,6 @@ pub(super) fn metric(world: &Cluster<Generals>, metric: Metric) -> Option<f64> {
     Some(match metric {
         Metric::Alone => f64::from(attackers.len() == 1),
         Metric::Both => f64::from(attackers.len() == 2),
-        Metric::Attackers => {
-            let who = match attackers[..] {
-                [] => Attackers::Neither,
-                [A] => Attackers::OnlyA,
-                [_] => Attackers::OnlyB,
-                _ => Attackers::Both,
-            };
-            f64::from(who as u8)
-        }
         Metric::TotalMessengers | Metric::Risk if threshold.is_some() => return None,
         Metric::TotalMessengers => f64::from(copies) * f64::from(length),
         Metric::Risk if delivery_limit.is_some() => return None,

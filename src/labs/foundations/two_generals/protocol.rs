@@ -9,7 +9,8 @@ use super::params::Variant;
 use super::{Metric, invariants, metrics, offers, params};
 use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use hb_sim::{
-    ActionTarget, Config, Explanation, History, Lab, Micros, Offer, Property, Random, Run, cast,
+    ActionTarget, Config, Explanation, Fact, History, Lab, Micros, Offer, Property, Random, Run,
+    cast,
 };
 
 /// The general who gives the order.
@@ -153,6 +154,8 @@ impl Protocol for Generals {
     type Timer = ();
     type Note = Note;
     type Metric = Metric;
+
+    const FACTS: &[Fact<Cluster<Self>>] = metrics::FACTS;
 
     fn lab() -> &'static Lab {
         &LAB

@@ -1,8 +1,9 @@
 //! Unit tests for the chapter's scenarios.
 
+use super::Generals;
 use super::analysis::Attackers;
+use super::metrics::who_attacks;
 use super::protocol::{A, B};
-use super::{Generals, Metric};
 use hb_sim::ActionTarget;
 use hb_sim::protocol::{Cluster, NodeId};
 use hb_test_support::{accept, labels};
@@ -11,8 +12,7 @@ hb_test_support::lab_helpers!(Cluster<Generals>);
 
 /// Returns who attacks at the end of a run.
 fn attackers(link: &str) -> Attackers {
-    let position = usize::try_from(metric(link, Metric::Attackers)).unwrap();
-    Attackers::ALL[position]
+    who_attacks(simulate(link).last())
 }
 
 #[test]

@@ -17,8 +17,6 @@ pub static LAB: Lab = Lab {
     actions: ACTIONS,
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
-    // This metric only grades questions, so it isn't listed.
-    metrics: &Metric::options_except(Metric::Undone),
     references: REFERENCES,
     ..Lab::for_protocol::<Saga>(
         "saga",
@@ -32,10 +30,6 @@ pub static LAB: Lab = Lab {
 choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
-        /// 0: not finished; 1: committed; 2: compensated; 3: stuck.
-        Outcome = ("outcome", "Order 1 outcome"),
-        /// Same codes as order 1; 0 if there is no second order.
-        Outcome2 = ("outcome-2", "Order 2 outcome"),
         /// Number of refunds issued.
         Refunds = ("refunds", "Refunds"),
         /// Number of compensations that took effect.
@@ -50,8 +44,6 @@ choices! {
         DirtyReads = ("dirty-reads", "Dirty reads"),
         /// How many times the orchestrator crashed, or the order service in a choreography.
         OrchestratorCrashes = ("orchestrator-crashes", "Orchestrator crashes"),
-        /// The compensated steps in order, one digit each.
-        Undone = ("undone", "Compensated steps"),
     }
 }
 

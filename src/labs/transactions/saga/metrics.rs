@@ -1,13 +1,25 @@
-//! The numbers measured from a whole run.
+//! The numbers and facts measured from a whole run.
 
 use super::Metric;
-use super::orders::{dirty_reads, log, services, status, stuck_operations};
+use super::orders::{SagaStatus, dirty_reads, log, services, status, stuck_operations};
 use super::protocol::{COORDINATOR, Saga};
 use super::saga_log::{Entry, Log};
 use super::service::Service;
-use hb_sim::History;
-use hb_sim::prose::concat_digits;
 use hb_sim::protocol::{Cluster, EventKind};
+use hb_sim::{Fact, FactKind, FactValue, History};
+
+/// The results that aren't quantities.
+pub(super) const FACTS: &[Fact<Cluster<Saga>>] = &[
+    Fact::new("outcome", "Order 1 outcome", FactKind::of::<SagaStatus>(), |world| {
+        status(world, 1).into()
+    }),
+    Fact::new("outcome-2", "Order 2 outcome", FactKind::of::<SagaStatus>(), |world| {
+        status(world, 2).into()
+    }),
+    Fact::new("undone", "Compensated steps", FactKind::List, |world| {
+        FactValue::List(undone(world).collect())
+    }),
+];
 
 /// Returns the value of the named metric.
 pub(super) fn metric(history: &History<Cluster<Saga>>, metric: Metric) -> Option<f64> {
@@ -16,15 +28,11 @@ pub(super) fn metric(history: &History<Cluster<Saga>>, metric: Metric) -> Option
     let compensations = |service: &Service| u64::from(service.compensations());
 
     Some(match metric {
-        Metric::Outcome => f64::from(status(world, 1) as u8),
-        Metric::Outcome2 => f64::from(status(world, 2) as u8),
         Metric::Refunds => {
             let paid_services = services(world).filter(|service| service.price(params) > 0);
             paid_services.map(compensations).sum::<u64>() as f64
         }
         Metric::Compensations => services(world).map(compensations).sum::<u64>() as f64,
-        // The flashcard needs a single number: 21 means C2, then C1.
-        Metric::Undone => concat_digits(undone(world))? as f64,
         Metric::NetCharges => {
             services(world).fold(0_i64, |sum, service| sum.saturating_add(service.balance)) as f64
         }

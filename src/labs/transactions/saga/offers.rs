@@ -265,8 +265,8 @@ mod tests {
         assert!(matches!(offers[1].effect, Effect::Refuse(_)));
     }
 
-    /// Selects services in a run with no car, and returns the compensated steps as digits.
-    fn undone_after_selecting(steps: &[u8]) -> i64 {
+    /// Selects services in a run with no car, and returns the compensated steps.
+    fn undone_after_selecting(steps: &[u8]) -> String {
         let start = Run::scenario(&LAB, "no-car").unwrap();
         let run = steps.iter().fold(start, |run, step| {
             let mut context = Context::simulate(&run);
@@ -276,7 +276,7 @@ mod tests {
             let Effect::Rerun(run) = offer.unwrap().effect else { panic!("not a replay") };
             *run
         });
-        LAB.engine.metric(&run, "undone").unwrap()
+        LAB.engine.answer(&run, "undone").unwrap()
     }
 
     #[test]
@@ -287,13 +287,13 @@ mod tests {
 
     #[test]
     fn only_the_last_selected_service_fails() {
-        assert_eq!(undone_after_selecting(&[1, 2]), 1);
-        assert_eq!(undone_after_selecting(&[1, 3]), 21);
+        assert_eq!(undone_after_selecting(&[1, 2]), "[1]");
+        assert_eq!(undone_after_selecting(&[1, 3]), "[2, 1]");
     }
 
     #[test]
     fn selecting_a_failing_service_makes_it_succeed() {
-        assert_eq!(undone_after_selecting(&[3]), 0);
-        assert_eq!(undone_after_selecting(&[2, 2]), 0);
+        assert_eq!(undone_after_selecting(&[3]), "[]");
+        assert_eq!(undone_after_selecting(&[2, 2]), "[]");
     }
 }

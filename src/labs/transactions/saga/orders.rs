@@ -8,7 +8,7 @@ use hb_sim::protocol::Cluster;
 use hb_sim::{cast, choices};
 
 choices! {
-    /// What the coordinator reports about a saga. Metrics give the variant's position.
+    /// What the coordinator reports about a saga.
     pub enum SagaStatus {
         /// Not started, or not finished.
         Running = ("running", "running"),

@@ -16,7 +16,7 @@ use super::service::{RequestResult, Service};
 use super::{Metric, invariants, metrics, offers};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
 use hb_sim::{
-    Action, ActionTarget, Config, Explanation, History, Lab, Micros, Offer, Property, Run,
+    Action, ActionTarget, Config, Explanation, Fact, History, Lab, Micros, Offer, Property, Run,
 };
 
 /// The customer's node, which places orders.
@@ -144,6 +144,8 @@ impl Protocol for Saga {
     type Timer = Timer;
     type Note = Note;
     type Metric = Metric;
+
+    const FACTS: &[Fact<Cluster<Self>>] = metrics::FACTS;
 
     fn lab() -> &'static Lab {
         &LAB

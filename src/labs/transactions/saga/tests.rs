@@ -41,8 +41,8 @@ fn check(run: &str, expected: &str) {
 }
 
 /// Asserts the status that an outcome metric reports.
-fn check_outcome(run: &str, order: Metric, expected: SagaStatus) {
-    assert_eq!(metric(run, order), expected as i64, "{run}: expected {expected:?}");
+fn check_outcome(run: &str, id: &str, expected: SagaStatus) {
+    assert_eq!(fact(run, id), expected.into(), "{run}");
 }
 
 #[test]
@@ -84,14 +84,14 @@ fn compensates_step_with_unknown_outcome() {
 #[test]
 fn last_step_commits_despite_late_response() {
     check("t3=late;retries=0", "T1 T2 T3");
-    check_outcome("t3=late;retries=0", Metric::Outcome, SagaStatus::Committed);
+    check_outcome("t3=late;retries=0", "outcome", SagaStatus::Committed);
 }
 
 #[test]
 fn failing_compensation_blocks_saga() {
     check("t3=rejects;c1=fails", "T1 T2 C2");
     check("t3=rejects;c2=fails", "T1 T2");
-    check_outcome("t3=rejects;c2=fails", Metric::Outcome, SagaStatus::Stuck);
+    check_outcome("t3=rejects;c2=fails", "outcome", SagaStatus::Stuck);
 }
 
 #[test]
@@ -126,7 +126,7 @@ fn semantic_lock_prevents_dirty_read() {
 
     assert_eq!(violations("scenario=last-item;lock=on"), [""; 0]);
     assert_eq!(effects(&simulate("scenario=last-item;lock=on"), 2), "T1 T2 T3");
-    check_outcome("scenario=last-item;lock=on", Metric::Outcome2, SagaStatus::Committed);
+    check_outcome("scenario=last-item;lock=on", "outcome-2", SagaStatus::Committed);
 }
 
 #[test]
@@ -140,10 +140,10 @@ fn choreography_matches_orchestration() {
 #[test]
 fn choreography_stalls_without_deadline() {
     check("scenario=silent-stall", "T1");
-    check_outcome("scenario=silent-stall", Metric::Outcome, SagaStatus::Running);
+    check_outcome("scenario=silent-stall", "outcome", SagaStatus::Running);
 
     check("scenario=silent-stall;deadline=500ms", "T1 C1");
-    check_outcome("scenario=silent-stall;deadline=500ms", Metric::Outcome, SagaStatus::Compensated);
+    check_outcome("scenario=silent-stall;deadline=500ms", "outcome", SagaStatus::Compensated);
 }
 
 #[test]
@@ -327,7 +327,7 @@ fn an_order_is_not_its_own_dirty_read() {
 #[test]
 fn a_slow_service_answers_a_retry_after_its_crash() {
     let run = "t2=late;t3=succeeds;keys=off;do=50ms:crash:n4,60ms:restart:n4";
-    check_outcome(run, Metric::Outcome, SagaStatus::Committed);
+    check_outcome(run, "outcome", SagaStatus::Committed);
 }
 
 #[test]
@@ -403,7 +403,7 @@ fn an_order_that_gets_the_item_on_a_retry_has_not_missed_it() {
 #[test]
 fn a_missing_ack_may_not_need_an_operator() {
     let link = "style=choreography;t2=late;t3=succeeds;retries=0;do=15ms:cut:n3-n2";
-    check_outcome(link, Metric::Outcome, SagaStatus::Committed);
+    check_outcome(link, "outcome", SagaStatus::Committed);
 
     let callout = explanation_of(&format!("{link};at=120ms")).callout.unwrap();
     assert_eq!(callout, "An event got no ack, and is out of retries.");

@@ -7,7 +7,7 @@ use hb_sim::choices;
 use hb_sim::protocol::{Cluster, NodeId, Status};
 
 choices! {
-    /// The transaction's outcome across all nodes. Metrics report it as the variant's position.
+    /// The transaction's outcome across all nodes.
     pub enum GlobalOutcome {
         /// No node has decided.
         Undecided = ("undecided", "undecided"),

@@ -37,9 +37,6 @@ pub static LAB: Lab = Lab {
 choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
-        /// 0: undecided; 1: committed; 2: rolled back; 3: committed on some nodes and rolled back
-        /// on others.
-        Outcome = ("outcome", "Outcome"),
         /// The longest time any row stayed locked, in milliseconds.
         MaxLockTime = ("max-lock-time", "Longest lock (ms)"),
         /// Databases that are up but can’t commit or roll back.

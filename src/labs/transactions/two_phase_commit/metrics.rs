@@ -1,17 +1,22 @@
-//! The numbers measured from a whole run.
+//! The numbers and facts measured from a whole run.
 
-use hb_sim::History;
 use hb_sim::protocol::{Cluster, EventKind};
+use hb_sim::{Fact, FactKind, History};
 
-use super::agreement::{in_doubt, outcome};
+use super::agreement::{GlobalOutcome, in_doubt, outcome};
 use super::locks::{longest_lock_ms, timelines};
 use super::{COORDINATOR, Metric, TwoPhaseCommit};
+
+/// The results that aren't quantities.
+pub(super) const FACTS: &[Fact<Cluster<TwoPhaseCommit>>] =
+    &[Fact::new("outcome", "Outcome", FactKind::of::<GlobalOutcome>(), |world| {
+        outcome(world).into()
+    })];
 
 /// Returns the value of the named metric at the end of the run.
 pub(super) fn metric(history: &History<Cluster<TwoPhaseCommit>>, metric: Metric) -> Option<f64> {
     let world = history.last();
     Some(match metric {
-        Metric::Outcome => f64::from(outcome(world) as u8),
         Metric::MaxLockTime => longest_lock_ms(&timelines(history), history.end()) as f64,
         Metric::InDoubt => in_doubt(world).count() as f64,
         Metric::InDoubtAtCrash => in_doubt_at_crash(history) as f64,

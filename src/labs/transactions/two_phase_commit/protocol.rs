@@ -9,7 +9,7 @@ use super::{Metric, invariants, metrics, narration, offers};
 use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol, faults};
 use hb_sim::{
-    Action, ActionTarget, Config, Explanation, History, Lab, Micros, Offer, Property, Run,
+    Action, ActionTarget, Config, Explanation, Fact, History, Lab, Micros, Offer, Property, Run,
 };
 
 /// Extra time added to timeouts so that a message arriving exactly at the deadline still counts.
@@ -116,6 +116,8 @@ impl Protocol for TwoPhaseCommit {
     type Timer = Timer;
     type Note = Note;
     type Metric = Metric;
+
+    const FACTS: &[Fact<Cluster<Self>>] = metrics::FACTS;
 
     fn lab() -> &'static Lab {
         &LAB

@@ -361,7 +361,7 @@ fn Results(playback: Playback, other: Playback) -> impl IntoView {
         let verdicts = playback.history_handle.with(|left| {
             other.history_handle.with(|right| verdict_rows(&left.verdicts, &right.verdicts))
         });
-        let mut rows = metric_rows(&playback.spec(), &other.spec());
+        let mut rows = result_rows(&playback.spec(), &other.spec());
         rows.extend(verdicts);
         rows
     });
@@ -390,20 +390,23 @@ fn Results(playback: Playback, other: Playback) -> impl IntoView {
     }
 }
 
-/// Returns one table row per metric: its label, and its value in each run.
-pub fn metric_rows(left: &Run, right: &Run) -> Vec<Row> {
+/// Returns one table row per fact and metric: its label, and its value in each run.
+pub fn result_rows(left: &Run, right: &Run) -> Vec<Row> {
     let lab = left.lab;
-    let ids: Vec<&str> = lab.metrics.iter().map(|metric| metric.id).collect();
-    let left_values = (lab.engine.exact_metrics)(left, &ids);
-    let right_values = (lab.engine.exact_metrics)(right, &ids);
+    let histories = [left, right].map(lab.engine.history);
+    let row = |label, values: [Option<String>; 2]| {
+        let [left, right] = values.map(|value| value.unwrap_or_else(|| "none".to_owned()));
+        (label, left, right)
+    };
 
-    let format_value =
-        |number: Option<f64>| number.map_or_else(|| "none".to_owned(), format_metric);
-    lab.metrics
-        .iter()
-        .zip(left_values.into_iter().zip(right_values))
-        .map(|(metric, (left, right))| (metric.label, format_value(left), format_value(right)))
-        .collect()
+    let facts = (lab.engine.facts)().into_iter().map(|fact| {
+        row(fact.label, histories.each_ref().map(|history| Some(history.fact(fact.id)?.label())))
+    });
+    let metrics = lab.metrics.iter().map(|metric| {
+        let values = histories.each_ref().map(|history| history.metric(metric.id));
+        row(metric.label, values.map(|value| value.map(format_metric)))
+    });
+    facts.chain(metrics).collect()
 }
 
 /// Returns one table row per invariant: its name, and its status in each run.

@@ -323,21 +323,12 @@ fn follow_links(mount: web_sys::Element, lab: String, is_near: RwSignal<bool>) {
     });
 }
 
-/// The result of evaluating a metric on a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MetricResult {
-    /// The metric's value.
-    Number(i64),
-    /// The run has no such metric.
-    None,
-}
-
 /// Asks the labs bundle to evaluate the run and metric named by the element's attributes. The
-/// bundle must already be loaded.
+/// bundle must already be loaded. The result is that of `Engine::answer`.
 ///
 /// # Errors
 /// Returns the reason if the lab fails to load.
-pub async fn evaluate_metric(element: &web_sys::Element) -> Result<MetricResult, LoadFailure> {
+pub async fn evaluate_metric(element: &web_sys::Element) -> Result<Option<String>, LoadFailure> {
     let _ = element.remove_attribute(ANSWER_ATTR);
     let (sender, answered) = oneshot::channel();
     let _listener = EventListener::once(element, ANSWERED_EVENT, |_| {
@@ -348,7 +339,7 @@ pub async fn evaluate_metric(element: &web_sys::Element) -> Result<MetricResult,
     let _ = answered.await;
 
     match element.get_attribute(ANSWER_ATTR) {
-        Some(text) => Ok(text.parse().map_or(MetricResult::None, MetricResult::Number)),
+        Some(text) => Ok((!text.is_empty()).then_some(text)),
         None => Err(diagnose_failure().await),
     }
 }

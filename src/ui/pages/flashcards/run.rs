@@ -11,14 +11,12 @@ use crate::run_mount::{find_mount_point, mount_lab};
 use crate::{interactive, text};
 use hb_book::{LabFlashcard, LabFlashcardTemplate};
 use hb_components::player::figure_config::Figure;
-use hb_components::site::lab_loader::{
-    self, BundleState, LabsBundle, MetricResult, evaluate_metric,
-};
+use hb_components::site::lab_loader::{self, BundleState, LabsBundle, evaluate_metric};
 use hb_components::site::release::LoadFailure;
 use hb_study::Grade;
 
-/// The simulator's answer or the reason it failed to load. `None` while pending.
-type EngineResult = Option<Result<MetricResult, LoadFailure>>;
+/// The correct option's index, or why the simulator failed to load. `None` while pending.
+type EngineResult = Option<Result<Option<usize>, LoadFailure>>;
 
 /// The run, the question, and the outcome. The first answer is graded once the simulator's result
 /// is available.
@@ -32,8 +30,8 @@ pub fn RunCard(
     auto_grade: RwSignal<Option<Grade>>,
 ) -> impl IntoView {
     let body = NodeRef::<Div>::new();
-    let guess = RwSignal::new(None::<i64>);
-    let engine = RwSignal::new(None::<Result<MetricResult, LoadFailure>>);
+    let guess = RwSignal::new(None::<usize>);
+    let engine = RwSignal::new(EngineResult::None);
 
     let LabFlashcardTemplate { lab, visualization, .. } = run.clone();
     let card = run.instantiate(seed);
@@ -52,8 +50,7 @@ pub fn RunCard(
     query_engine(body, guess, engine, card);
 
     Effect::new(move |_| {
-        let (Some(guess), Some(Ok(MetricResult::Number(number)))) = (guess.get(), engine.get())
-        else {
+        let (Some(guess), Some(Ok(Some(correct)))) = (guess.get(), engine.get()) else {
             return;
         };
         // Further answers can be tried to see their feedback, but aren't graded.
@@ -61,7 +58,7 @@ pub fn RunCard(
             return;
         }
 
-        let grade = if guess == number { Grade::Known } else { Grade::Missed };
+        let grade = if guess == correct { Grade::Known } else { Grade::Missed };
         auto_grade.set(Some(grade));
         if let Some(element) = find_mount_point(body).filter(|_| shows_prefix) {
             lab_loader::show_run(&element, &full_run);
@@ -117,16 +114,15 @@ fn prompt_html(lab: &str, card: &LabFlashcard) -> String {
 /// Renders the options, highlighting the correct one once it is known.
 fn options(
     card: &LabFlashcard,
-    guess: RwSignal<Option<i64>>,
+    guess: RwSignal<Option<usize>>,
     engine: RwSignal<EngineResult>,
 ) -> impl IntoView + use<> {
-    let option = |answer: &hb_book::Answer<i64>| {
-        let number = answer.number;
+    let option = |(index, answer): (usize, &hb_book::Answer)| {
         let label = answer.words.clone();
 
-        let is_answer = move || engine.get() == Some(Ok(MetricResult::Number(number)));
+        let is_answer = move || engine.get() == Some(Ok(Some(index)));
         let has_result = move || matches!(engine.get(), Some(Ok(_)));
-        let is_miss = move || has_result() && !is_answer() && guess.get() == Some(number);
+        let is_miss = move || has_result() && !is_answer() && guess.get() == Some(index);
 
         view! {
             <div class="option" class:option-answer=is_answer class:option-miss=is_miss>
@@ -134,23 +130,22 @@ fn options(
                     <input
                         type="radio"
                         name="open-run"
-                        on:change=move |_| guess.set(Some(number))
+                        on:change=move |_| guess.set(Some(index))
                     />
                     <span>{label}</span>
                 </label>
             </div>
         }
     };
-    card.answers.iter().map(option).collect_view()
+    card.answers.iter().enumerate().map(option).collect_view()
 }
 
 /// Returns the explanation for a wrong guess.
-fn explain_mistake(card: &LabFlashcard, guess: i64, engine: EngineResult) -> Option<String> {
-    let Some(Ok(MetricResult::Number(correct))) = engine else {
+fn explain_mistake(card: &LabFlashcard, guess: usize, engine: EngineResult) -> Option<String> {
+    let Some(Ok(Some(correct))) = engine else {
         return None;
     };
-    let mut answers = card.answers.iter();
-    let selected = answers.find(|answer| answer.number == guess && guess != correct)?;
+    let selected = card.answers.get(guess).filter(|_| guess != correct)?;
     Some(selected.mistake.clone())
 }
 
@@ -167,7 +162,7 @@ fn RunFigure(lab: String, params: String, visualization: String) -> impl IntoVie
 /// Queries the simulator once the reader answers. After a failure, answering again retries.
 fn query_engine(
     body: NodeRef<Div>,
-    guess: RwSignal<Option<i64>>,
+    guess: RwSignal<Option<usize>>,
     engine: RwSignal<EngineResult>,
     card: StoredValue<LabFlashcard>,
 ) {
@@ -195,20 +190,16 @@ fn query_engine(
             let answer = evaluate_metric(&element).await;
             // The reader may have moved on by now.
             let result =
-                card.try_with_value(|card| answer.map(|outcome| correct_answer(card, outcome)));
+                card.try_with_value(|card| answer.map(|text| correct_option(card, &text?)));
             engine.try_set(result);
         });
     });
 }
 
-/// Maps the simulator's result to the correct option.
-fn correct_answer(card: &LabFlashcard, outcome: MetricResult) -> MetricResult {
-    match outcome {
-        MetricResult::Number(number) => card
-            .correct_answer(number)
-            .map_or(MetricResult::None, |correct| MetricResult::Number(correct.number)),
-        MetricResult::None => MetricResult::None,
-    }
+/// Returns the index of the option that the simulator's result makes correct.
+fn correct_option(card: &LabFlashcard, result: &str) -> Option<usize> {
+    let correct = card.correct_answer(result)?;
+    card.answers.iter().position(|answer| answer == correct)
 }
 
 #[cfg(test)]
@@ -217,7 +208,7 @@ mod tests {
 
     fn sample_card() -> LabFlashcard {
         let answer = |(number, mistake): (i64, &str)| hb_book::Answer {
-            number,
+            value: number.to_string(),
             words: number.to_string(),
             mistake: mistake.to_owned(),
         };
@@ -234,12 +225,12 @@ mod tests {
     #[test]
     fn explains_only_wrong_guesses() {
         let card = sample_card();
-        let correct = correct_answer(&card, MetricResult::Number(793));
-        assert_eq!(correct, MetricResult::Number(800));
+        let correct = correct_option(&card, "793");
+        assert_eq!(correct, Some(1));
 
-        assert_eq!(explain_mistake(&card, 200, Some(Ok(correct))).as_deref(), Some("Too few."));
-        assert_eq!(explain_mistake(&card, 800, Some(Ok(correct))), None);
-        assert_eq!(explain_mistake(&card, 200, None), None);
+        assert_eq!(explain_mistake(&card, 0, Some(Ok(correct))).as_deref(), Some("Too few."));
+        assert_eq!(explain_mistake(&card, 1, Some(Ok(correct))), None);
+        assert_eq!(explain_mistake(&card, 0, None), None);
     }
 
     #[test]

@@ -1,7 +1,8 @@
 //! Tests of actions aimed at a specific server: client requests, membership changes, and leadership
 //! transfers.
 
-use super::{LAB, Metric, assert_transcript, metric, parse_run, violations};
+use super::{LAB, Metric, assert_transcript, fact, metric, parse_run, violations};
+use hb_sim::FactValue;
 
 /// S1 is leader from 30 ms on, every message takes 10 ms, and no other server times out on its own.
 const STABLE_LEADER: &str = "scenario=writes;servers=3;client-timeout=1s";
@@ -23,7 +24,7 @@ fn transfers_leadership_to_caught_up_server() {
     // Servers with a live leader ignore candidates, except for a transfer target.
     for options in ["", ";check-quorum=on", ";check-quorum=on;prevote=on"] {
         let run = format!("{text}{options};timeout=500ms;heartbeat=100ms");
-        assert_eq!(metric(&run, Metric::Leader), 2, "{options}");
+        assert_eq!(fact(&run, "leader"), FactValue::Node(2), "{options}");
         assert_eq!(metric(&run, Metric::Term), 2, "{options}");
     }
 }
@@ -47,14 +48,18 @@ fn transfer_catches_up_target_and_rejects_writes() {
             "S2 receives vote in term 2",
         ],
     );
-    assert_eq!((metric(&text, Metric::Leader), metric(&text, Metric::Term)), (2, 2));
+    assert_eq!((fact(&text, "leader"), metric(&text, Metric::Term)), (FactValue::Node(2), 2));
 }
 
 #[test]
 fn transfer_succeeds_at_any_time_under_load() {
     for at in (1_000..1_050).step_by(3) {
         let text = format!("scenario=crash;do=10ms:timeout:n3,{at}ms:transfer:n3:2;length=2s");
-        assert_eq!((metric(&text, Metric::Leader), metric(&text, Metric::Term)), (2, 2), "{at}");
+        assert_eq!(
+            (fact(&text, "leader"), metric(&text, Metric::Term)),
+            (FactValue::Node(2), 2),
+            "{at}"
+        );
         assert_eq!(violations(&text), Vec::<&str>::new(), "{at}");
     }
 }
@@ -107,8 +112,8 @@ fn removed_leader_never_campaigns() {
     let text = "scenario=election;do=700ms:members:n4:1345;length=5s";
 
     // Confirm that the server being asked, and removed, is the leader.
-    let leader = metric("scenario=election;length=500ms", Metric::Leader);
-    assert_eq!(leader, 2, "the run sends a request to the leader");
+    let leader = fact("scenario=election;length=500ms", "leader");
+    assert_eq!(leader, FactValue::Node(2), "the run sends a request to the leader");
 
     assert_transcript(text, &["it is no longer a member, so it steps down"]);
     let transcript = LAB.engine.transcript(&parse_run(text));
@@ -116,7 +121,7 @@ fn removed_leader_never_campaigns() {
     assert!(!after.contains("S2 starts an election"), "{after}");
     assert!(!after.contains("S2: its election timer"), "{after}");
 
-    assert!(metric(text, Metric::Leader) > 0);
+    assert_ne!(fact(text, "leader"), FactValue::None);
     assert_eq!(metric(text, Metric::Elected), 2);
 
     assert_transcript(
