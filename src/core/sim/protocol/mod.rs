@@ -17,7 +17,7 @@ mod node;
 mod permutation;
 pub mod sample;
 mod scheduler;
-mod snapshot;
+mod trace;
 mod transit;
 mod view;
 
@@ -27,9 +27,9 @@ pub use event::{DropReason, Event, EventKind};
 pub use network::{Delivery, Network};
 pub use node::{Member, Status};
 pub use permutation::Permutation;
-pub use snapshot::{ClusterView, Loss, MessageInfo, Step, StepKind, Trace, losses};
+pub use trace::{MessageInfo, Step, StepKind, Trace};
 pub use transit::Transit;
-pub use view::{InspectorFields, Label, Layout, MessageView, NodeDecorations, NodeView};
+pub use view::{InspectorFields, Label, MessageView};
 
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -118,11 +118,6 @@ pub trait Protocol: Clone + Debug + PartialEq + Send + Sync + 'static {
     /// Returns a short label for a message's marker.
     fn label(&self, message: &Self::Message) -> Label;
 
-    /// Returns an abbreviation for when the label doesn't fit on the marker.
-    fn short_label(&self, _message: &Self::Message) -> Option<String> {
-        None
-    }
-
     /// Describes what a handler did and why, without a subject or final period. The text follows
     /// either a prefix such as "n2 receives write x = 7 from n1:" or the node's name.
     fn describe(&self, note: &Self::Note) -> String;
@@ -143,24 +138,11 @@ pub trait Protocol: Clone + Debug + PartialEq + Send + Sync + 'static {
         None
     }
 
-    /// Returns the node's role if it is currently a leader or coordinator.
-    fn role(&self, _node: &Self::Node) -> Option<&'static str> {
-        None
-    }
-
-    /// Returns the indicators to draw on a node in addition to its text.
-    fn decorations(_cluster: &Cluster<Self>, _node: NodeId) -> NodeDecorations {
-        NodeDecorations::default()
-    }
-
-    /// Returns the inspector fields for a node or an in-flight message.
-    fn inspect(_cluster: &Cluster<Self>, _target: ActionTarget) -> Option<InspectorFields> {
-        None
-    }
-
-    /// Returns how nodes are arranged in the visualization.
-    fn layout(&self) -> Layout {
-        Layout::Circle
+    /// Returns the inspector fields for a node or an in-flight message. By default, a node has its
+    /// [`Cluster::node_fields`], and a message has none.
+    fn inspect(cluster: &Cluster<Self>, target: ActionTarget) -> Option<InspectorFields> {
+        let ActionTarget::Node(node) = target else { return None };
+        cluster.node_fields(node)
     }
 
     /// Returns whether a timer repeats forever, like a heartbeat, and so must not keep the run

@@ -1,6 +1,6 @@
 //! Type-erased views of nodes and messages for rendering.
 
-use super::{Cluster, NodeId, Protocol, Status};
+use super::{Cluster, NodeId, Protocol};
 use hb_theory::time::Micros;
 
 /// A short description of a message.
@@ -12,8 +12,6 @@ pub struct Label {
     pub reply: bool,
     /// The attempt number, starting at 1, or 0 if the sender doesn't retry.
     pub attempt: u32,
-    /// An abbreviation for when the text doesn't fit on the marker.
-    pub short_text: Option<String>,
 }
 
 impl Label {
@@ -43,48 +41,6 @@ pub struct InspectorFields {
     pub fields: Vec<(&'static str, String)>,
 }
 
-/// Indicators drawn on a node in addition to its text.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct NodeDecorations {
-    /// A countdown for an important timer, as (deadline, maximum duration).
-    pub timer: Option<(Micros, Micros)>,
-    /// The response from each node asked to vote, or `None` if it hasn't responded.
-    pub votes: Vec<Option<bool>>,
-    /// The node's relationship to the cluster, if unusual, such as not being a member.
-    pub membership: Option<&'static str>,
-}
-
-/// How nodes are arranged in a visualization.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Layout {
-    /// Clockwise around a circle, starting at the top. Two nodes are placed side by side, and large
-    /// clusters in rows.
-    Circle,
-    /// A ring in the given order.
-    Ring(Vec<NodeId>),
-    /// Rows, from top to bottom.
-    Rows(Vec<Vec<NodeId>>),
-}
-
-/// The display state of a node.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NodeView {
-    /// The node ID.
-    pub node: NodeId,
-    /// The display name.
-    pub name: String,
-    /// The line of text drawn for its state, which may be blank.
-    pub state: String,
-    /// Its role, if it is a leader or coordinator.
-    pub role: Option<&'static str>,
-    /// Whether it is running.
-    pub status: Status,
-    /// Its formatted clock reading, if clocks differ.
-    pub clock: Option<String>,
-    /// The number of messages and timers waiting while it is paused.
-    pub waiting: usize,
-}
-
 /// The display state of an in-flight message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageView {
@@ -107,21 +63,22 @@ pub struct MessageView {
 }
 
 impl<P: Protocol> Cluster<P> {
-    /// Returns a view of each node, starting with n1.
-    pub fn node_views(&self) -> Vec<NodeView> {
+    /// Returns a node's state in one line, its clock if any clock is wrong, and how many events are
+    /// waiting for it to resume. Returns `None` if there is nothing to show.
+    pub fn node_fields(&self, node: NodeId) -> Option<InspectorFields> {
+        let member = self.members().get(usize::from(node).checked_sub(1)?)?;
+        let state = self.protocol().state_label(&member.state).filter(|state| !state.is_empty());
         let clocks_differ = self.members().iter().any(|member| member.clock.error(self.now()) != 0);
-        (1..)
-            .zip(self.members())
-            .map(|(node, member)| NodeView {
-                node,
-                name: self.protocol().name(node),
-                state: self.protocol().state_label(&member.state).unwrap_or_default(),
-                role: self.protocol().role(&member.state),
-                status: member.status,
-                clock: clocks_differ.then(|| member.clock.reading(self.now()).to_string()),
-                waiting: self.waiting_for(node),
-            })
-            .collect()
+        let waiting = self.waiting_for(node);
+
+        let mut fields = Vec::from_iter(state.map(|state| ("state", state)));
+        if clocks_differ {
+            fields.push(("clock", member.clock.reading(self.now()).to_string()));
+        }
+        if waiting > 0 {
+            fields.push(("events waiting", waiting.to_string()));
+        }
+        (!fields.is_empty()).then_some(InspectorFields { title: "", fields })
     }
 
     /// Returns a view of each in-flight message, in send order.
@@ -132,10 +89,7 @@ impl<P: Protocol> Cluster<P> {
                 id: envelope.id,
                 from: envelope.from,
                 to: envelope.to,
-                label: Label {
-                    short_text: self.protocol().short_label(&envelope.message),
-                    ..self.protocol().label(&envelope.message)
-                },
+                label: self.protocol().label(&envelope.message),
                 is_duplicate: envelope.is_duplicate,
                 sent: envelope.sent,
                 arrives_at,

@@ -13,7 +13,7 @@ use super::ring::{RingNote, Token, TokenKind};
 use super::writes::VersionVector;
 use super::{Metric, invariants, metrics, narration, offers};
 use hb_sim::model_check::{Limits, StateBound};
-use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
+use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use hb_sim::{
     Action, ActionTarget, Config, Explanation, Fact, History, Lab, Micros, Offer, Property, Run,
     cast,
@@ -357,11 +357,6 @@ impl Protocol for Election {
         }
     }
 
-    fn short_label(&self, message: &Message) -> Option<String> {
-        // The full word doesn't fit on a phone.
-        (*message == Message::Coordinator).then(|| "COORD".to_owned())
-    }
-
     fn label(&self, message: &Message) -> Label {
         match *message {
             Message::Election => Label::request("ELECTION"),
@@ -409,17 +404,6 @@ impl Protocol for Election {
 
     fn state_label(&self, node: &Node) -> Option<String> {
         Some(narration::state(self, node))
-    }
-
-    fn role(&self, node: &Node) -> Option<&'static str> {
-        (node.role == Role::Leader).then_some("leader")
-    }
-
-    fn layout(&self) -> Layout {
-        match self.algorithm {
-            Algorithm::Ring => Layout::Ring(self.ring.clone()),
-            Algorithm::Bully | Algorithm::Majority => Layout::Circle,
-        }
     }
 
     /// Heartbeats continue forever, and so can a candidate that never reaches a quorum.

@@ -11,7 +11,7 @@ use super::outcome::Outcome;
 use super::params::Params;
 use super::{Metric, invariants, labels, metrics, offers, queries};
 use hb_sim::model_check::{Limits, StateBound};
-use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
+use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use hb_sim::{ActionTarget, Config, Explanation, History, Lab, Micros, Offer, Property, Run};
 
 /// The client that pauses.
@@ -235,18 +235,6 @@ impl Protocol for Fencing {
 
     fn state_label(&self, node: &Node) -> Option<String> {
         Some(labels::state(self.params(), node))
-    }
-
-    fn role(&self, node: &Node) -> Option<&'static str> {
-        match node {
-            Node::Client(client) => client.token().map(|_| "lock holder"),
-            _ => None,
-        }
-    }
-
-    fn layout(&self) -> Layout {
-        let locks = if self.params().redlock { INSTANCES.to_vec() } else { vec![LOCK] };
-        Layout::Rows(vec![locks, vec![C1, C2], vec![ACCOUNTS]])
     }
 
     fn search_bounds(start: &Cluster<Self>, _: &Limits) -> Vec<StateBound<Self>> {

@@ -10,7 +10,7 @@ use super::outcome::Outcome;
 use super::params::Params;
 use super::proposer::{Phase, Proposer};
 use super::{Ballot, Metric, Proposal, Proposals, Slot, invariants, metrics, names, offers};
-use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
+use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use hb_sim::{
     ActionTarget, Config, Explanation, Fact, History, Lab, Micros, Offer, Property, Random, Run,
 };
@@ -185,23 +185,6 @@ impl Protocol for Paxos {
 
     fn state_label(&self, node: &Node) -> Option<String> {
         Some(names::describe_node(self.params(), node))
-    }
-
-    fn role(&self, node: &Node) -> Option<&'static str> {
-        match node {
-            Node::Proposer(Proposer { phase: Phase::Proposing { .. }, .. }) => Some("proposing"),
-            _ => None,
-        }
-    }
-
-    fn layout(&self) -> Layout {
-        let proposers = (1..=self.params().proposers).collect();
-        let acceptors = self.params().acceptor_ids().collect();
-        let mut rows = vec![proposers, acceptors];
-        if self.params().learners > 0 {
-            rows.push(self.params().learner_ids().collect());
-        }
-        Layout::Rows(rows)
     }
 
     /// Promises and acceptances are persisted before they are sent.

@@ -8,17 +8,17 @@ use super::quorum::{Membership, Voters};
 use super::roster::{describe_command, format_key_value, key_name, node_name};
 use super::server::{Progress, Role, Server};
 use super::{Node, Raft};
-use hb_sim::protocol::{Cluster, Envelope, InspectorFields, NodeDecorations, NodeId};
+use hb_sim::protocol::{Cluster, Envelope, InspectorFields, NodeId};
 use hb_sim::{ActionTarget, Micros};
 
 /// The maximum number of entries listed for a message.
 const MAX_LISTED_ENTRIES: usize = 3;
 
-/// Returns the fields of the selection, or `None` for a client or an already delivered message.
+/// Returns the fields of the selection, or `None` for an already delivered message.
 pub(super) fn inspect(world: &Cluster<Raft>, on: ActionTarget) -> Option<InspectorFields> {
     match on {
         ActionTarget::Node(node) => {
-            let server = find_server(world, node)?;
+            let Some(server) = find_server(world, node) else { return world.node_fields(node) };
             Some(server_fields(world, node, server))
         }
         ActionTarget::Message(id) => {
@@ -26,21 +26,6 @@ pub(super) fn inspect(world: &Cluster<Raft>, on: ActionTarget) -> Option<Inspect
             Some(message_fields(envelope))
         }
         _ => None,
-    }
-}
-
-/// Returns a node's election timer, votes, and membership status.
-pub(super) fn node_indicators(world: &Cluster<Raft>, node: NodeId) -> NodeDecorations {
-    let index = usize::from(node).checked_sub(1);
-    let member = index.and_then(|index| world.members().get(index));
-    let Some(Node::Server(server)) = member.map(|member| &member.state) else {
-        return NodeDecorations::default();
-    };
-
-    NodeDecorations {
-        timer: election_timer(world, node),
-        votes: vote_responses(server),
-        membership: membership_label(effective_members(world), node),
     }
 }
 
@@ -68,14 +53,6 @@ pub fn membership_label(members: Membership, node: NodeId) -> Option<&'static st
         (false, true) => Some("old member"),
         _ => None,
     }
-}
-
-/// Returns each member's response to a candidate.
-fn vote_responses(server: &Server) -> Vec<Option<bool>> {
-    let (Role::PreCandidate(votes) | Role::Candidate(votes)) = server.role else {
-        return Vec::new();
-    };
-    server.members.all().iter().map(|node| votes.response_of(node)).collect()
 }
 
 fn server_fields(world: &Cluster<Raft>, node: NodeId, server: &Server) -> InspectorFields {
@@ -254,7 +231,7 @@ mod tests {
         );
 
         assert!(render(&world, ActionTarget::Node(4)).contains("; election timeout at "));
-        assert_eq!(inspect(&world, ActionTarget::Node(1)), None);
+        assert_eq!(inspect(&world, ActionTarget::Node(1)), world.node_fields(1));
         assert_eq!(inspect(&world, ActionTarget::Message(1)), None);
     }
 
@@ -276,14 +253,9 @@ mod tests {
     }
 
     #[test]
-    fn indicators_show_votes_and_membership() {
-        let split = world("scenario=longest;at=25ms");
-        let votes = node_indicators(&split, 5).votes;
-        assert_eq!(votes, [None, None, Some(true), None, None]);
-
-        let spare = world("scenario=fourth-server;at=200ms");
-        assert_eq!(node_indicators(&spare, 6).membership, Some("non-member"));
-        assert_eq!(node_indicators(&spare, 5).membership, None);
-        assert_eq!(node_indicators(&spare, 1), NodeDecorations::default());
+    fn only_a_spare_server_has_a_membership_label() {
+        let members = effective_members(&world("scenario=fourth-server;at=200ms"));
+        assert_eq!(membership_label(members, 6), Some("non-member"));
+        assert_eq!(membership_label(members, 5), None);
     }
 }

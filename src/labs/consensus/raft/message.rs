@@ -201,36 +201,6 @@ fn describe_append(prev_index: Index, entries: &[Entry]) -> String {
     }
 }
 
-/// Returns an abbreviated label, such as `vote? t2`, `♥`, or `+6`.
-pub(super) fn short_label(message: &Message) -> String {
-    match message {
-        Message::RequestVote { term, is_pre_vote, .. } => {
-            format!("{} t{term}", if *is_pre_vote { "pre-vote?" } else { "vote?" })
-        }
-        Message::VoteResponse { granted: true, .. } => "yes".to_owned(),
-        Message::VoteResponse { .. } => "no".to_owned(),
-        Message::AppendEntries { prev, entries, .. } => {
-            let first = prev.index.saturating_add(1);
-            match entries.len() {
-                // U+FE0E selects the text glyph instead of the emoji.
-                0 => "♥\u{fe0e}".to_owned(),
-                1 => format!("+{first}"),
-                _ => format!("+{first}…"),
-            }
-        }
-        Message::AppendAccepted { match_index, .. } => format!("ok {match_index}"),
-        Message::AppendRejected { term, next: STALE_TERM, .. } => format!("no: t{term}"),
-        Message::AppendRejected { at, .. } => format!("no: {at}"),
-        Message::InstallSnapshot { .. } => "snapshot".to_owned(),
-        Message::TimeoutNow { .. } => "take over".to_owned(),
-        Message::Request { op, .. } => match op {
-            ClientOp::Write(key, value) => format_key_value(*key, *value),
-            ClientOp::Read(key) => format!("{}?", key_name(*key)),
-        },
-        Message::Reply { .. } => label(message).text,
-    }
-}
-
 /// Names a timer as the subject of a sentence about its node.
 pub(super) fn timer_name(timer: Timer) -> &'static str {
     match timer {

@@ -23,8 +23,7 @@ use hb_sim::invariant::Property;
 use hb_sim::lab::Lab;
 use hb_sim::model_check::{Limits, StateBound};
 use hb_sim::protocol::{
-    Cluster, Context, Envelope, Event, InspectorFields, Label, Layout, NodeDecorations, NodeId,
-    Permutation, Protocol,
+    Cluster, Context, Envelope, Event, InspectorFields, Label, NodeId, Permutation, Protocol,
 };
 use hb_sim::{Explanation, Fact, Offer, Run};
 use hb_theory::histories::{self, Register};
@@ -270,10 +269,6 @@ impl Protocol for Raft {
         message::label(message)
     }
 
-    fn short_label(&self, message: &Message) -> Option<String> {
-        Some(message::short_label(message))
-    }
-
     fn describe(&self, note: &Note) -> String {
         narration::describe(note)
     }
@@ -298,21 +293,8 @@ impl Protocol for Raft {
         Some(queries::describe_node(node))
     }
 
-    fn role(&self, node: &Node) -> Option<&'static str> {
-        matches!(node, Node::Server(server) if server.is_leader()).then_some("leader")
-    }
-
-    fn decorations(cluster: &Cluster<Self>, node: NodeId) -> NodeDecorations {
-        inspector::node_indicators(cluster, node)
-    }
-
     fn inspect(cluster: &Cluster<Self>, on: ActionTarget) -> Option<InspectorFields> {
         inspector::inspect(cluster, on)
-    }
-
-    /// Places the servers on a ring with the clients above it.
-    fn layout(&self) -> Layout {
-        roster::ring_layout(self.server_count())
     }
 
     /// Server and client timers never stop, so a parameter sets the length of the run.

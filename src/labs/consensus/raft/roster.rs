@@ -1,13 +1,11 @@
 //! Node IDs and display names. Clients come before servers, so existing nodes keep their IDs when
 //! servers are added.
 
-use std::collections::VecDeque;
-
 use super::log::Command;
 use super::quorum::Voters;
 use super::state_machine::{KEYS, UNSET};
 use hb_sim::join_names;
-use hb_sim::protocol::{Layout, NodeId};
+use hb_sim::protocol::NodeId;
 
 /// The number of clients. They are nodes n1 and n2.
 pub const CLIENT_COUNT: usize = 2;
@@ -35,17 +33,6 @@ pub fn node_name(node: NodeId) -> String {
         None if node == WRITER => "Ana".to_owned(),
         None => "Ben".to_owned(),
     }
-}
-
-/// Lays out the servers in a ring, with S1 at the top between the clients and the rest in pairs
-/// below.
-pub fn ring_layout(servers: usize) -> Layout {
-    let mut others: VecDeque<NodeId> = (S1 + 1..).take(servers.saturating_sub(1)).collect();
-    let mut rows = vec![vec![WRITER, S1, READER]];
-    while let Some(right) = others.pop_front() {
-        rows.push(others.pop_back().into_iter().chain([right]).collect());
-    }
-    Layout::Rows(rows)
 }
 
 /// Formats a list of server names, such as `S1`, `S1 and S3`, or `S1, S2, and S3`.
@@ -123,13 +110,6 @@ pub fn describe_command(command: &Command) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn lays_out_servers_on_ring() {
-        let rows = vec![vec![1, 3, 2], vec![7, 4], vec![6, 5]];
-        assert_eq!(ring_layout(5), Layout::Rows(rows));
-        assert_eq!(ring_layout(1), Layout::Rows(vec![vec![1, 3, 2]]));
-    }
 
     #[test]
     fn abbreviates_server_numbers() {

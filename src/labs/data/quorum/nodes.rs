@@ -10,7 +10,7 @@ use super::tally::Tally;
 use hb_diagram::scene::Person;
 use hb_sim::cast;
 use hb_sim::prose::machine_letter;
-use hb_sim::protocol::{Cluster, Layout, NodeId};
+use hb_sim::protocol::{Cluster, NodeId};
 
 /// The writing client.
 pub const WRITER: NodeId = 1;
@@ -162,16 +162,6 @@ impl Quorum {
             _ if self.spares().next() == Some(node) => "X".to_owned(),
             _ => "Y".to_owned(),
         }
-    }
-
-    /// Returns a layout with one row each for the clients, the replicas, and any spares.
-    pub(super) fn row_layout(&self) -> Layout {
-        let replicas = self.replicas().map(|(_, node)| node).collect();
-        let mut rows = vec![vec![WRITER, READER, READER_2], replicas];
-        if self.params.sloppy {
-            rows.push(self.spares().collect());
-        }
-        Layout::Rows(rows)
     }
 }
 

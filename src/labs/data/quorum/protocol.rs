@@ -8,7 +8,7 @@ use super::{
     LAB, Message, Metric, Node, Note, Params, READER, READER_2, Spare, Timer, WRITER, invariants,
     metrics, offers, price, register_history,
 };
-use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
+use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use hb_sim::{
     Action, ActionTarget, Config, Explanation, Fact, Format, History, Lab, Micros, Offer, Property,
     Random, Run,
@@ -206,17 +206,6 @@ impl Protocol for Quorum {
             }
         };
         Some(label)
-    }
-
-    fn role(&self, node: &Node) -> Option<&'static str> {
-        match node {
-            Node::Client(client) => client.pending().map(|_| "coordinator"),
-            _ => None,
-        }
-    }
-
-    fn layout(&self) -> Layout {
-        self.row_layout()
     }
 
     fn is_background_timer(&self, timer: Timer) -> bool {

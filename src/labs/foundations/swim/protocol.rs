@@ -380,12 +380,6 @@ impl Protocol for Swim {
         }
     }
 
-    fn short_label(&self, message: &Message) -> Option<String> {
-        let Entry { member, health, .. } = message.updates.first()?;
-        (message.kind != MessageKind::PingReq)
-            .then(|| format!("{} {}{}", self.label(message).text, Letter(*member), health.symbol()))
-    }
-
     fn describe(&self, steps: &Vec<Step>) -> String {
         narration::describe(steps)
     }

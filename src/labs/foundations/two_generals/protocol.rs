@@ -259,10 +259,6 @@ impl Protocol for Generals {
         Some(label)
     }
 
-    fn role(&self, general: &General) -> Option<&'static str> {
-        general.attacks.then_some("attacks")
-    }
-
     fn offers(_: &Cluster<Self>, run: &Run, selection: ActionTarget) -> Vec<Offer> {
         offers::for_selection(run, selection)
     }

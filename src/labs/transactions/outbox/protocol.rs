@@ -13,7 +13,7 @@ use super::process::log_position;
 use super::program::LineKind;
 use super::{Metric, invariants, metrics, narration, offers, retries};
 use hb_sim::model_check::{Limits, StateBound};
-use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
+use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use hb_sim::{
     ActionTarget, Config, Explanation, History, Lab, Micros, Offer, Property, Random, Run,
     World as _,
@@ -198,15 +198,6 @@ impl Protocol for Outbox {
 
     fn state_label(&self, node: &Node) -> Option<String> {
         Some(narration::state(node))
-    }
-
-    fn layout(&self) -> Layout {
-        let top = if self.params.strategy.has_relay() {
-            vec![ORDERS, DATABASE, RELAY]
-        } else {
-            vec![ORDERS, DATABASE]
-        };
-        Layout::Rows(vec![top, vec![BROKER, SHIPPING]])
     }
 
     fn is_background_timer(&self, timer: Timer) -> bool {

@@ -14,7 +14,7 @@ use super::params::Params;
 use super::saga_log::{Entry, Position};
 use super::service::{RequestResult, Service};
 use super::{Metric, invariants, metrics, offers};
-use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol};
+use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol};
 use hb_sim::{
     Action, ActionTarget, Config, Explanation, Fact, History, Lab, Micros, Offer, Property, Run,
 };
@@ -346,15 +346,6 @@ impl Protocol for Saga {
 
     fn state_label(&self, node: &Node) -> Option<String> {
         Some(narration::state(self, node))
-    }
-
-    fn role(&self, node: &Node) -> Option<&'static str> {
-        matches!(node, Node::Orchestrator(_)).then_some("coordinator")
-    }
-
-    fn layout(&self) -> Layout {
-        let services = (1..=self.0.step_count()).map(service_node).collect();
-        Layout::Rows(vec![vec![CLIENT, COORDINATOR], services])
     }
 
     fn properties() -> &'static [Property<Cluster<Self>>] {

@@ -7,7 +7,7 @@ use super::outcome::Outcome;
 use super::params::Params;
 use super::{Metric, invariants, metrics, narration, offers};
 use hb_sim::model_check::{Limits, StateBound};
-use hb_sim::protocol::{Cluster, Context, Label, Layout, NodeId, Protocol, faults};
+use hb_sim::protocol::{Cluster, Context, Label, NodeId, Protocol, faults};
 use hb_sim::{
     Action, ActionTarget, Config, Explanation, Fact, History, Lab, Micros, Offer, Property, Run,
 };
@@ -255,18 +255,6 @@ impl Protocol for TwoPhaseCommit {
 
     fn state_label(&self, node: &Node) -> Option<String> {
         Some(narration::state(node))
-    }
-
-    fn role(&self, node: &Node) -> Option<&'static str> {
-        match (node.id, node.is_backup_coordinator) {
-            (COORDINATOR, _) => Some("coordinator"),
-            (_, true) => Some("taking over"),
-            _ => None,
-        }
-    }
-
-    fn layout(&self) -> Layout {
-        Layout::Rows(vec![vec![COORDINATOR], self.0.all_databases().collect()])
     }
 
     fn is_background_timer(&self, timer: Timer) -> bool {

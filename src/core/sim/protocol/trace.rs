@@ -1,83 +1,10 @@
-//! Type-erased snapshots and traces of a cluster, so rendering code is compiled once for all
-//! protocols.
-
-use std::collections::BTreeMap;
+//! Type-erased traces of a cluster, so rendering code is compiled once for all protocols.
 
 use super::event::{DropReason, EventKind};
-use super::{
-    Cluster, Envelope, Event, Label, Layout, MessageView, NodeDecorations, NodeId, NodeView,
-    Protocol,
-};
+use super::{Cluster, Envelope, Event, Label, MessageView, NodeId, Protocol};
 use crate::history::{Entry, History};
 use hb_theory::cast;
 use hb_theory::time::Micros;
-
-/// A snapshot of a cluster.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ClusterView {
-    /// How the nodes are arranged.
-    pub layout: Layout,
-    /// The nodes, starting with n1.
-    pub nodes: Vec<NodeView>,
-    /// The extra indicators for each node.
-    pub decorations: Vec<NodeDecorations>,
-    /// The in-flight messages, in send order.
-    pub messages: Vec<MessageView>,
-    /// The blocked links, as (from, to) pairs.
-    pub blocked_links: Vec<(NodeId, NodeId)>,
-    /// The node at which the last event occurred.
-    pub active_node: Option<NodeId>,
-}
-
-impl<P: Protocol> Cluster<P> {
-    /// Returns a snapshot of the cluster's current state.
-    pub fn view(&self) -> ClusterView {
-        let nodes = (1..).take(self.members().len());
-
-        ClusterView {
-            layout: self.protocol().layout(),
-            nodes: self.node_views(),
-            decorations: nodes.map(|node| P::decorations(self, node)).collect(),
-            messages: self.message_views(),
-            blocked_links: self.blocked_links(),
-            active_node: self.last_event().and_then(Event::active_node),
-        }
-    }
-}
-
-/// A lost message.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Loss {
-    /// The time it was lost.
-    pub at: Micros,
-    /// The message just before it was lost.
-    pub message: MessageView,
-}
-
-/// Returns up to eight of the most recent messages lost in the interval `(after, until]`.
-pub fn losses<P: Protocol>(
-    history: &History<Cluster<P>>,
-    after: Micros,
-    until: Micros,
-) -> Vec<Loss> {
-    const MAX_LOSSES: usize = 8;
-
-    let past = history.entries().get(..history.count_until(until)).unwrap_or_default();
-    let newest_first = past.iter().rev().take_while(|entry| entry.at > after);
-    let lost = newest_first.filter_map(|entry| match &entry.event.kind {
-        EventKind::Lost(envelope, _) => Some((entry.at, envelope.id)),
-        _ => None,
-    });
-
-    let to_loss = |(at, id): (Micros, u32)| {
-        let before = history.world_at(at.minus(Micros(1)));
-        let message = before.message_views().into_iter().find(|message| message.id == id)?;
-        Some(Loss { at, message })
-    };
-    let mut losses: Vec<Loss> = lost.take(MAX_LOSSES).filter_map(to_loss).collect();
-    losses.reverse();
-    losses
-}
 
 /// A drawable trace of a whole run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -158,32 +85,6 @@ impl Trace {
             in_flight: history.last().message_views(),
             end: history.end(),
         }
-    }
-
-    /// Returns each pair of nodes that ever exchange a message, lower ID first, with the time the
-    /// first message was sent.
-    pub fn links(&self) -> BTreeMap<(NodeId, NodeId), Micros> {
-        let completed = self.steps.iter().filter_map(|step| match &step.kind {
-            StepKind::Received(info) | StepKind::Lost(info, _) => {
-                Some((info.from, step.node, info.sent))
-            }
-            _ => None,
-        });
-        let in_flight = self.in_flight.iter();
-        let in_flight = in_flight.map(|message| (message.from, message.to, message.sent));
-
-        let mut links = BTreeMap::new();
-        for (from, to, sent) in completed.chain(in_flight) {
-            let first = links.entry((from.min(to), from.max(to))).or_insert(sent);
-            *first = sent.min(*first);
-        }
-        links
-    }
-
-    /// Returns the node and time of each restart.
-    pub fn restarts(&self) -> Vec<(NodeId, Micros)> {
-        let restarted = self.steps.iter().filter(|step| step.kind == StepKind::Restarted);
-        restarted.map(|step| (step.node, step.at)).collect()
     }
 }
 
