@@ -23,16 +23,6 @@ impl Playback {
             *picked = if *picked == target { ActionTarget::World } else { target };
         });
     }
-
-    /// Toggles the selection if the key is Enter or Space.
-    pub fn select_on_key(&self, target: ActionTarget, event: &leptos::ev::KeyboardEvent) {
-        if matches!(event.key().as_str(), "Enter" | " ") {
-            event.prevent_default();
-            // Otherwise Space would also start playback.
-            event.stop_propagation();
-            self.toggle_selection(target);
-        }
-    }
 }
 
 /// The actions for the selection. Playback pauses while it's open, so its buttons hold still.

@@ -4,7 +4,6 @@ use leptos::prelude::*;
 use leptos::text_prop::TextProp;
 
 use crate::draw::frame::{Frame, Framed};
-use crate::draw::overlay::view_box;
 
 /// An SVG drawing that fills the available space.
 #[component]
@@ -33,7 +32,7 @@ pub fn SvgFigure(
                     class=class
                     role=if interactive { "group" } else { "img" }
                     aria-label=move || label.get().into_owned()
-                    viewBox=view_box(frame.size())
+                    viewBox=move || frame.view_box()
                 >
                     {children()}
                 </svg>

@@ -1,16 +1,14 @@
-//! Axes and grid lines, styled by the CSS classes `axis`, `grid`, and `tick-label`.
+//! Axes, styled by the CSS classes `axis` and `tick-label`.
 
 use leptos::prelude::*;
 
 use super::drawing::{label, path, polyline};
-use super::scale::{Numeric, Scale, TimeScale};
+use super::scale::{Numeric, Scale};
 use super::shape::svg;
 use hb_sim::Micros;
 
 /// A comfortable distance between the ticks of a time axis.
 pub const WIDE_SPACING: f64 = 90.0;
-/// The smallest distance between the ticks of a time axis at which their labels fit.
-pub const DENSE_SPACING: f64 = 46.0;
 
 /// The length of a tick mark, in SVG units.
 const TICK_LENGTH: f64 = 4.0;
@@ -20,7 +18,6 @@ const TICK_LENGTH: f64 = 4.0;
 enum Placement {
     Bottom { y: f64 },
     Left { x: f64 },
-    Grid { left: f64, right: f64 },
 }
 
 /// A builder for an axis. It has no ticks until you add them.
@@ -43,11 +40,6 @@ impl<T: Numeric> Axis<T> {
     /// Creates a vertical axis at `x`, with labels to its left.
     pub fn left(scale: &Scale<T>, x: f64) -> Self {
         Self::new(scale, Placement::Left { x })
-    }
-
-    /// Creates a vertical axis whose ticks are grid lines from `left` to `right`.
-    pub fn grid(scale: &Scale<T>, (left, right): (f64, f64)) -> Self {
-        Self::new(scale, Placement::Grid { left, right })
     }
 
     fn new(scale: &Scale<T>, placement: Placement) -> Self {
@@ -96,12 +88,11 @@ fn render(
     ticks: Vec<(f64, String)>,
     title: Option<&str>,
 ) -> AnyView {
-    use Placement::{Bottom, Grid, Left};
+    use Placement::{Bottom, Left};
 
-    let (class, mut lines) = match placement {
-        Bottom { y } => ("axis", polyline([(start, y), (end, y)])),
-        Left { x } => ("axis", polyline([(x, start), (x, end)])),
-        Grid { .. } => ("grid", String::new()),
+    let mut lines = match placement {
+        Bottom { y } => polyline([(start, y), (end, y)]),
+        Left { x } => polyline([(x, start), (x, end)]),
     };
 
     let mut labels = Vec::new();
@@ -109,27 +100,19 @@ fn render(
         lines += &polyline(match placement {
             Bottom { y } => [(at, y), (at, y + TICK_LENGTH)],
             Left { x } => [(x, at), (x - TICK_LENGTH, at)],
-            Grid { left, right } => [(left, at), (right, at)],
         });
         labels.push(match placement {
             Bottom { y } => label("tick-label", (at, y + 18.0), "middle", text),
-            Left { x } | Grid { left: x, .. } => {
-                label("tick-label", (x - 6.0, at + 4.0), "end", text)
-            }
+            Left { x } => label("tick-label", (x - 6.0, at + 4.0), "end", text),
         });
     }
 
     labels.extend(title.map(|title| match placement {
         Bottom { y } => label("tick-label", (start.midpoint(end), y + 34.0), "middle", title),
-        Left { .. } | Grid { .. } => label("tick-label", (4.0, end - 14.0), "start", title),
+        Left { .. } => label("tick-label", (4.0, end - 14.0), "start", title),
     }));
 
-    svg! { <g>{path(class, lines)}{labels}</g> }.into_any()
-}
-
-/// Renders a time axis at `y`, with ticks at least `spacing` apart.
-pub fn time_axis(scale: &TimeScale, y: f64, spacing: f64) -> AnyView {
-    Axis::bottom(scale, y).ticks(spacing, format_time).render()
+    svg! { <g>{path("axis", lines)}{labels}</g> }.into_any()
 }
 
 /// Formats a tick on a time axis. Zero has no unit, since it might not match the other ticks'.
@@ -147,20 +130,14 @@ mod tests {
     #[test]
     fn time_axis_has_labeled_ticks_below_line() {
         let scale = Scale::linear((Micros::ZERO, Micros::from_secs(3)), (0.0, 150.0));
-        let html = time_axis(&scale, 50.0, WIDE_SPACING).to_html();
+        let html = Axis::bottom(&scale, 50.0)
+            .tick_values(scale.ticks(WIDE_SPACING), format_time)
+            .render()
+            .to_html();
         assert!(
             html.contains("M0.0 50.0L150.0 50.0M0.0 50.0L0.0 54.0M100.0 50.0L100.0 54.0\""),
             "{html}"
         );
         assert!(html.contains(r#"x="100.0" y="68.0" text-anchor="middle">2 s<"#), "{html}");
-    }
-
-    #[test]
-    fn grid_lines_span_the_chart() {
-        let scale = Scale::linear((0.0, 1.0), (100.0, 0.0));
-        let axis = Axis::grid(&scale, (40.0, 300.0)).tick_labels([(0.25, "25%")]);
-        let html = axis.render().to_html();
-        assert!(html.contains(r#"d="M40.0 75.0L300.0 75.0""#), "{html}");
-        assert!(html.contains(r#"text-anchor="end">25%<"#), "{html}");
     }
 }

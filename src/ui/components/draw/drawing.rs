@@ -12,7 +12,7 @@ pub type Point = (f64, f64);
 /// Formats a coordinate with one decimal. This is faster than `{:.1}`, which must round every tie
 /// exactly.
 #[must_use]
-pub fn format_coord(length: f64) -> String {
+fn format_coord(length: f64) -> String {
     let mut text = String::new();
     write_coord(&mut text, length);
     text
@@ -20,7 +20,7 @@ pub fn format_coord(length: f64) -> String {
 
 /// Appends a command and its coordinates to SVG path data. Intended for paths with thousands of
 /// commands.
-pub fn push_command(path: &mut String, command: char, coordinates: &[f64]) {
+fn push_command(path: &mut String, command: char, coordinates: &[f64]) {
     for (index, length) in coordinates.iter().enumerate() {
         path.push(if index == 0 { command } else { ' ' });
         write_coord(path, *length);

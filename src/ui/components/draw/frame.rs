@@ -6,7 +6,6 @@
 use leptos::html::Div;
 use leptos::prelude::*;
 
-use super::overlay::Size;
 use crate::dom::measure::{font_size, on_resize};
 
 /// The width that every diagram must fit in, in SVG units. A narrower frame scales it down.
@@ -98,10 +97,11 @@ impl Frame {
         Signal::derive(move || self.get().width)
     }
 
-    /// Returns the width and height as a signal.
+    /// Returns the `viewBox` of a layer and subscribes to it.
     #[must_use]
-    pub fn size(self) -> Size {
-        Signal::derive(move || self.bounds.with(|bounds| (bounds.width, bounds.height)))
+    pub fn view_box(self) -> String {
+        let Bounds { width, height, .. } = self.get();
+        format!("0 0 {width} {height}")
     }
 }
 
@@ -134,7 +134,7 @@ pub fn Framed(
     /// An additional CSS class.
     #[prop(optional)]
     class: &'static str,
-    /// The layers, from bottom to top, each drawn at [`Frame::size`].
+    /// The layers, from bottom to top, each drawn in [`Frame::view_box`].
     children: Children,
 ) -> impl IntoView {
     let style = move || {

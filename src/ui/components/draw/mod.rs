@@ -1,12 +1,9 @@
 //! Drawing primitives: SVG shapes, scales, axes, charts, and animation.
 
-pub mod animation;
 pub mod axis;
 pub mod chart;
 pub mod drawing;
 pub mod frame;
 pub mod hatching;
-pub mod overlay;
-pub mod playhead;
 pub mod scale;
 pub mod shape;

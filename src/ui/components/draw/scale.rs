@@ -70,8 +70,6 @@ pub struct Scale<T = f64> {
     range: (f64, f64),
     is_log: bool,
     is_clamped: bool,
-    /// On a log scale that includes zero, the distance from zero to the start of the domain.
-    zero_gap: Option<f64>,
 }
 
 /// A scale of simulated time.
@@ -80,18 +78,12 @@ pub type TimeScale = Scale<Micros>;
 impl<T: Numeric> Scale<T> {
     /// Creates a linear scale.
     pub const fn linear(domain: (T, T), range: (f64, f64)) -> Self {
-        Self { domain, range, is_log: false, is_clamped: false, zero_gap: None }
+        Self { domain, range, is_log: false, is_clamped: false }
     }
 
     /// Creates a base-10 log scale. Only positive values have a finite position.
     pub const fn log(domain: (T, T), range: (f64, f64)) -> Self {
         Self { is_log: true, ..Self::linear(domain, range) }
-    }
-
-    /// Creates a log scale for counts. Zero is at the start of the range, and the domain begins
-    /// `gap` units later.
-    pub const fn log_with_zero(domain: (T, T), range: (f64, f64), gap: f64) -> Self {
-        Self { zero_gap: Some(gap), ..Self::log(domain, range) }
     }
 
     /// Makes the scale stop at its ends instead of extrapolating.
@@ -127,16 +119,13 @@ impl<T: Numeric> Scale<T> {
 
     /// Returns the position of `value`.
     pub fn map(&self, value: T) -> f64 {
-        if self.zero_gap.is_some() && value.to_f64() == 0.0 {
-            return self.start();
-        }
         let fraction = (self.transform(value) - self.transform(self.min())) / self.span();
-        self.origin() + self.length() * self.limit(fraction)
+        self.start() + self.length() * self.limit(fraction)
     }
 
     /// Returns the value at `position`.
     pub fn invert(&self, position: f64) -> T {
-        let fraction = self.limit((position - self.origin()) / self.length());
+        let fraction = self.limit((position - self.start()) / self.length());
         let value = self.transform(self.min()) + self.span() * fraction;
         T::from_f64(if self.is_log { libm::exp10(value) } else { value })
     }
@@ -176,13 +165,11 @@ impl<T: Numeric> Scale<T> {
 
         let min = self.transform(self.min());
         let max = self.transform(self.max());
-        let ticks = multiples(min.floor(), max, decades_per_tick.ceil())
+        multiples(min.floor(), max, decades_per_tick.ceil())
             .flat_map(|exponent| factors.iter().map(move |factor| factor * libm::exp10(exponent)))
             .map(T::from_f64)
-            .filter(|tick| self.contains(*tick));
-
-        let zero = self.zero_gap.filter(|gap| *gap >= spacing).map(|_| T::from_f64(0.0));
-        zero.into_iter().chain(ticks).collect()
+            .filter(|tick| self.contains(*tick))
+            .collect()
     }
 
     /// Converts a value to the space in which the scale is linear.
@@ -202,14 +189,9 @@ impl<T: Numeric> Scale<T> {
         if span > 0.0 { span } else { 1.0 }
     }
 
-    /// Returns the position of the domain's minimum.
-    fn origin(&self) -> f64 {
-        self.start() + self.zero_gap.unwrap_or(0.0).copysign(self.end() - self.start())
-    }
-
     /// Returns the signed distance from the domain's minimum to its maximum.
     fn length(&self) -> f64 {
-        self.end() - self.origin()
+        self.end() - self.start()
     }
 }
 
@@ -266,10 +248,10 @@ mod tests {
 
     #[test]
     fn log_scale_spaces_decades_evenly() {
-        let scale = Scale::log_with_zero((1_u32, 100), (120.0, 0.0), 20.0);
-        assert_eq!([0, 1, 10, 100].map(|count| scale.map(count)), [120.0, 100.0, 50.0, 0.0]);
+        let scale = Scale::log((1_u32, 100), (100.0, 0.0));
+        assert_eq!([1, 10, 100].map(|count| scale.map(count)), [100.0, 50.0, 0.0]);
         assert_eq!(scale.invert(50.0), 10);
-        assert_eq!(scale.ticks(20.0), [0, 1, 10, 100]);
+        assert_eq!(scale.ticks(20.0), [1, 10, 100]);
     }
 
     #[test]

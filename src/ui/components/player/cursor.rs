@@ -1,8 +1,7 @@
 //! The playback cursor and its trajectory during playback.
 //!
 //! Changing even one word forces the browser to redo layout and examine the whole page. The cursor
-//! therefore advances in ticks, eight per second, which is as fast as anyone reads. Between ticks,
-//! the browser animates moving elements along the [`Trajectory`] (see `crate::draw::animation`).
+//! therefore advances in ticks, eight per second, which is as fast as anyone reads.
 
 use leptos::prelude::*;
 
@@ -41,12 +40,6 @@ impl Trajectory {
     #[must_use]
     pub fn sim_duration(self, milliseconds: f64) -> Micros {
         self.speed.to_sim_time(self.reference_length, milliseconds)
-    }
-
-    /// Converts a simulated duration to wall-clock milliseconds.
-    #[must_use]
-    pub fn wall_duration_ms(self, length: Micros) -> f64 {
-        self.speed.to_real_ms(self.reference_length, length)
     }
 }
 
@@ -153,7 +146,6 @@ mod tests {
     fn trajectory_advances_at_speed_until_stop() {
         let at = [1_000.0, 1_150.0, 1_200.0, 9_000.0].map(|now| TRAJECTORY.at(now).0);
         assert_eq!(at, [500, 2_000, 2_500, 2_500]);
-        assert!((TRAJECTORY.wall_duration_ms(Micros(2_000)) - 200.0).abs() < 1e-9);
     }
 
     #[test]

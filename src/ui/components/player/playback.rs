@@ -8,7 +8,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 
 use super::announcer::Announcement;
-use super::cursor::{Cursor, Trajectory};
+use super::cursor::Cursor;
 use super::figure_config::Figure;
 pub use super::history_handle::HistoryHandle;
 pub use super::speed::Speed;
@@ -236,21 +236,6 @@ impl Playback {
     #[must_use]
     pub fn at_untracked(&self) -> Micros {
         untrack(|| self.at())
-    }
-
-    /// Returns the cursor's time for an animated element. It is not tracked while the browser runs
-    /// the animation.
-    #[must_use]
-    pub fn at_unless_animating(&self) -> Micros {
-        match self.trajectory() {
-            Some(_) => self.at_untracked(),
-            None => self.cursor.at_scoped(),
-        }
-    }
-
-    /// Returns the cursor's trajectory during animated playback.
-    pub(crate) fn trajectory(&self) -> Option<Trajectory> {
-        self.cursor.trajectory.get()
     }
 
     /// Returns a getter for the cursor's time that notifies its caller only when the cursor crosses

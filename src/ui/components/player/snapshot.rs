@@ -3,7 +3,6 @@
 use leptos::prelude::*;
 
 use super::playback::Player;
-use crate::reactive::memo::distinct_memo;
 use crate::reactive::shared::Shared;
 use hb_sim::{History, Micros, World};
 
@@ -37,14 +36,6 @@ impl<W: World> WorldSnapshot<W> {
     fn is_valid_at(&self, history: &Shared<History<W>>, at: Micros) -> bool {
         self.history == *history && self.from <= at && self.until.is_none_or(|until| at < until)
     }
-}
-
-/// Like [`current_snapshot`], but ticks without an event don't wake subscribers. Use it for
-/// visualizations with many parts.
-#[must_use]
-pub fn distinct_snapshot<W: World>(player: Player<W>) -> Memo<Shared<WorldSnapshot<W>>> {
-    let memo = current_snapshot(player);
-    distinct_memo(move || memo.get())
 }
 
 /// Returns a memo of the world at the cursor. Views derived from it re-render only on events.

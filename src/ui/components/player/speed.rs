@@ -15,9 +15,6 @@ const FIT_DURATION_MS: f64 = 12_000.0;
 /// The playing time of a run at [`Speed::Brief`], in milliseconds.
 const BRIEF_DURATION_MS: f64 = 6_000.0;
 
-/// How long a recent event stays visible during playback, in real milliseconds.
-const HIGHLIGHT_DURATION_MS: f64 = 500.0;
-
 /// The rate at which simulated time passes during playback.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Speed {
@@ -88,12 +85,6 @@ impl Speed {
         #[expect(clippy::cast_possible_truncation, reason = "rounded")]
         Micros::from_signed((self.micros_per_real_ms(end) * milliseconds).round() as i64)
     }
-
-    /// Converts the simulated duration `length` to real milliseconds for a run of length `end`.
-    #[must_use]
-    pub fn to_real_ms(self, end: Micros, length: Micros) -> f64 {
-        micros_f64(length) / self.micros_per_real_ms(end.max(Micros(1)))
-    }
 }
 
 #[expect(clippy::cast_precision_loss, reason = "playback timing need not be exact")]
@@ -124,13 +115,5 @@ impl Playback {
     pub fn speed(&self) -> Speed {
         let selected = self.speed_override.get();
         selected.unwrap_or_else(|| self.default_speed.get())
-    }
-
-    /// Returns the simulated time that passes in half a second of playback, which is how long a
-    /// recent event stays visible.
-    #[must_use]
-    pub fn highlight_duration(&self) -> Micros {
-        let end = self.history_handle.with(|history| history.end);
-        self.speed().to_sim_time(end, HIGHLIGHT_DURATION_MS).max(Micros(1))
     }
 }

@@ -12,11 +12,6 @@ impl<T> Shared<T> {
     pub fn new(value: T) -> Self {
         Self(Arc::new(value))
     }
-
-    /// Returns a clone of the underlying `Arc`.
-    pub fn arc(&self) -> Arc<T> {
-        Arc::clone(&self.0)
-    }
 }
 
 impl<T> From<Arc<T>> for Shared<T> {

@@ -11,7 +11,6 @@ use hb_components::controls::drag_handle::{DragRange, DragSlider};
 use hb_components::draw::axis::Axis;
 use hb_components::draw::drawing::Point;
 use hb_components::draw::frame::{Frame, Framed};
-use hb_components::draw::overlay::view_box;
 use hb_labs::consistency_checker::edit::{Edit, STEP};
 use hb_labs::consistency_checker::{Operation, params};
 
@@ -77,7 +76,7 @@ pub fn Timeline(editor: Editor, shows_selection: bool) -> impl IntoView {
                     class="consistency-checker"
                     role="group"
                     aria-label=move || drawing.read().aria_label.clone()
-                    viewBox=view_box(frame.size())
+                    viewBox=move || frame.view_box()
                 >
                     {layer("consistency-checker-lines", |drawing| &drawing.timelines)}
                     {layer("consistency-checker-unordered", |drawing| &drawing.other_bars)}

@@ -129,7 +129,8 @@ fn drag_range(chart: Plot) -> DragRange {
 
 fn axes(chart: Plot) -> Vec<AnyView> {
     let diagonal = chart.line([START_TIME, X_AXIS_END].map(|time| (time, time)));
-    let x_axis = chart.x_axis().tick_values(chart.x.ticks_every(120), format_hm);
+    let x_axis =
+        Axis::bottom(&chart.x, chart.y.start()).tick_values(chart.x.ticks_every(120), format_hm);
     let y_axis = Axis::left(&chart.y, LEFT).tick_values([300, 360, 420, 480, 540], format_hm);
     vec![
         path("windows-diagonal", diagonal),
