@@ -10,13 +10,13 @@
 //! - `site`: navigation, themes, saved progress, and lab loading.
 //! - `hydrate`: incremental hydration.
 //! - `player`: playback state, the cursor, and undo (`undo.rs`).
-//! - `draw`: SVG shapes, scales, axes, charts, and animation, for editors. A lab's own charts are
+//! - `draw`: SVG shapes, scales, and plot areas, for editors and panels. A lab's own charts are
 //!   scenes, from `hb_lab_views::chart`.
 //! - `widgets`: tables, the visualization stage, and other small components.
 //! - `controls`: parameter controls, actions, and faults.
 //! - `panels`: the guide (`guide/`), event log, batch runs, sharing, and presenter tools.
 //! - `layout`: the workbench, lesson, inline figure, and print layouts.
-//! - `diagrams`: `SceneView`, which shows any scene, and `SvgFigure`, for an editor's drawing.
+//! - `diagrams`: `SceneView`, which shows any scene.
 //!
 //! The workbench (`layout/workbench.rs`), a lesson, and a demo slide share one layout
 //! (`style/layout.css`), in which the scene gets its space first. The lab's declaration and its
@@ -28,8 +28,6 @@
 //! # Invariants
 //!
 //! - A module uses only the modules listed before it. `tests/it/tidy.rs` enforces this.
-//! - Diagrams use extra space for layout, not magnification. CSS alone sizes a diagram's `Frame`
-//!   (`draw/frame.rs`), so measuring it after hydration never shifts the page.
 //! - Every change to the reader's progress goes through `site::study_store::update`. If it can't be
 //!   saved, the reader sees a warning with an export button, and the change stays in memory and
 //!   `sessionStorage` until a retry succeeds.

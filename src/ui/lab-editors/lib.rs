@@ -15,7 +15,10 @@ pub mod request_trace;
 pub mod scores;
 pub mod sql;
 pub mod text;
+
+mod draw;
 mod pane;
+mod snapshot;
 
 use hb_lab_views::Editor;
 

@@ -46,14 +46,14 @@ pub fn sync_intrinsic_height<E: ElementType<Output: JsCast + Clone> + 'static>(
 }
 
 /// Returns an element's computed font size in pixels.
-pub(crate) fn font_size(element: &web_sys::Element) -> Option<f64> {
+pub fn font_size(element: &web_sys::Element) -> Option<f64> {
     let style = window().get_computed_style(element).ok()??;
     let size = style.get_property_value("font-size").ok()?;
     size.strip_suffix("px")?.parse().ok()
 }
 
 /// Calls `callback` once the element is mounted and whenever it changes size.
-pub(crate) fn on_resize<E: ElementType<Output: JsCast + Clone> + 'static>(
+pub fn on_resize<E: ElementType<Output: JsCast + Clone> + 'static>(
     element: NodeRef<E>,
     callback: impl Fn(ResizeObserverEntry) + Copy + 'static,
 ) {

@@ -1,9 +1,6 @@
-//! Drawing primitives: SVG shapes, scales, axes, charts, and animation.
+//! Drawing primitives: SVG shapes, scales, and plot areas.
 
-pub mod axis;
 pub mod chart;
 pub mod drawing;
-pub mod frame;
-pub mod hatching;
 pub mod scale;
 pub mod shape;

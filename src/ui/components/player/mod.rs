@@ -11,7 +11,6 @@ pub mod playback;
 pub mod playback_driver;
 pub mod player_bar;
 pub mod shortcuts;
-pub mod snapshot;
 pub mod speed;
 pub(crate) mod timeline;
 pub(crate) mod undo;

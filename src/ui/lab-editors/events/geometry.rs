@@ -1,6 +1,6 @@
 //! Diagram geometry and pointer gesture recognition.
 
-use hb_components::draw::axis::WIDE_SPACING;
+use crate::draw::axis::WIDE_SPACING;
 use hb_components::draw::drawing::Point;
 use hb_components::draw::scale::{Numeric, Scale, TimeScale};
 use hb_labs::logical_clocks::{Position, ProcessEvent};

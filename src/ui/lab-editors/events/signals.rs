@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 
+use crate::snapshot::current_snapshot;
 use hb_components::player::playback::{Playback, Player};
-use hb_components::player::snapshot::current_snapshot;
 use hb_components::reactive::shared::Shared;
 use hb_labs::logical_clocks::{
     ClockKind, EditResult, LogicalClocks, Position, analysis, edit, event_name, params,

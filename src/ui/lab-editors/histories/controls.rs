@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use leptos::prelude::*;
 
+use crate::snapshot::current_snapshot;
 use hb_components::hydrate::control_group::ControlGroup;
 use hb_components::player::figure_config::Figure;
 use hb_components::player::playback::Player;
-use hb_components::player::snapshot::current_snapshot;
 use hb_labs::consistency_checker::edit::{Edit, with_operations};
 use hb_labs::consistency_checker::operation::{CLIENTS, OBJECTS, values};
 use hb_labs::consistency_checker::{Checker, Model, Operation, params};

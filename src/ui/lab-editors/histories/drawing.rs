@@ -4,9 +4,9 @@ use super::shapes::{
     BAR_HALF_HEIGHT, BarLayout, LABEL_OFFSET, LABEL_WIDTH, LEFT, arrow, arrowhead, bar_layouts,
     client_count, lane_y, time_scale,
 };
+use crate::draw::frame::Bounds;
 
 use hb_components::draw::drawing::{Point, circle, polyline};
-use hb_components::draw::frame::Bounds;
 use hb_diagram::scene::Rect;
 use hb_labs::consistency_checker::conflict::{Conflict, EdgeKind};
 use hb_labs::consistency_checker::edit::axis_end;

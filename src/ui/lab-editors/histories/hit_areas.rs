@@ -2,8 +2,8 @@
 //! close neighbors split the space so that targets never overlap.
 
 use super::shapes::{BUTTON_HALF_HEIGHT, LABEL_OFFSET, LEFT};
+use crate::draw::frame::Bounds;
 use hb_components::draw::drawing::rectangle;
-use hb_components::draw::frame::Bounds;
 use hb_components::draw::scale::Scale;
 use hb_labs::consistency_checker::Operation;
 

@@ -1,8 +1,8 @@
 //! Layout constants and SVG path helpers.
 
 use super::hit_areas::HitAreas;
+use crate::draw::frame::Bounds;
 use hb_components::draw::drawing::{Point, polygon, polyline, rectangle};
-use hb_components::draw::frame::Bounds;
 use hb_components::draw::scale::{Scale, ratio};
 use hb_labs::consistency_checker::Operation;
 use hb_labs::consistency_checker::edit::{MIN_AXIS, axis_end};

@@ -7,10 +7,10 @@ use super::controls::Editor;
 use super::drawing::{Bar, ButtonState, Drawing, Press};
 use super::hit_areas;
 use super::shapes::{BUTTON_HALF_HEIGHT, client_count, min_height, min_width, time_scale};
+use crate::draw::axis::Axis;
+use crate::draw::frame::{Frame, Framed};
 use hb_components::controls::drag_handle::{DragRange, DragSlider};
-use hb_components::draw::axis::Axis;
 use hb_components::draw::drawing::Point;
-use hb_components::draw::frame::{Frame, Framed};
 use hb_labs::consistency_checker::edit::{Edit, STEP};
 use hb_labs::consistency_checker::{Operation, params};
 

@@ -2,7 +2,6 @@
 
 use hb_components::controls::drag_handle::pointer_position;
 use hb_components::dom::browser;
-use hb_components::draw::frame::Frame;
 use hb_components::player::playback::Playback;
 use hb_labs::windows::params;
 use hb_labs::windows::scores::{self, MAX_SCORES, Score, format_hms};
@@ -11,6 +10,7 @@ use leptos::prelude::*;
 use leptos::{ev, svg};
 
 use super::scatter::{Plot, plot};
+use crate::draw::frame::Frame;
 
 /// How far an arrow key moves a score, in seconds.
 const KEY_STEP: i64 = 10;

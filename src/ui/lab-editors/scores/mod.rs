@@ -5,11 +5,11 @@ mod labels;
 mod scatter;
 
 use hb_components::player::playback::Player;
-use hb_components::player::snapshot::current_snapshot;
 use hb_labs::windows::Windows;
 use leptos::prelude::*;
 
 use self::scatter::ScatterFigure;
+use crate::snapshot::current_snapshot;
 use crate::{Host, Pane};
 
 /// Opens the chart of scores.

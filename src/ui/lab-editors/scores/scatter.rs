@@ -3,16 +3,11 @@
 //! shaded area.
 
 use hb_components::controls::drag_handle::{DragRange, DragSlider};
-use hb_components::diagrams::svg_figure::SvgFigure;
-use hb_components::draw::axis::Axis;
 use hb_components::draw::chart::Chart;
 use hb_components::draw::drawing::{label, path, polyline, rectangle};
-use hb_components::draw::frame::{Bounds, Frame};
-use hb_components::draw::hatching::hatch;
 use hb_components::draw::scale::Scale;
 use hb_components::draw::shape::svg;
 use hb_components::player::playback::Playback;
-use hb_components::player::snapshot::WorldSnapshot;
 use hb_components::reactive::shared::Shared;
 use hb_labs::windows::params::{self, AccumulationMode, MAX_WATERMARK_DELAY, SECOND, WindowKind};
 use hb_labs::windows::scores::{END_TIME, START_TIME, Score, Span, format_hm, format_hms};
@@ -22,6 +17,11 @@ use leptos::prelude::*;
 
 use super::handles::ScoreHandles;
 use super::labels::{CHIP_HEIGHT, LabelLayout, chip, padded_width, text};
+use crate::draw::axis::Axis;
+use crate::draw::frame::{Bounds, Frame};
+use crate::draw::hatching::hatch;
+use crate::draw::svg_figure::SvgFigure;
+use crate::snapshot::WorldSnapshot;
 
 /// The margins of the plot, which hold the axis labels and the watermark's handle.
 const LEFT: f64 = 42.0;

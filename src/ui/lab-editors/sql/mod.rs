@@ -5,12 +5,12 @@ mod statements;
 mod versions;
 
 use hb_components::player::playback::Player;
-use hb_components::player::snapshot::{WorldSnapshot, current_snapshot};
 use hb_components::reactive::shared::Shared;
 use hb_labs::isolation::Isolation;
 use leptos::prelude::*;
 
 use self::statements::Statements;
+use crate::snapshot::{WorldSnapshot, current_snapshot};
 use crate::{Host, Pane};
 
 /// The world at the cursor.

@@ -6,7 +6,7 @@
 use leptos::html::Div;
 use leptos::prelude::*;
 
-use crate::dom::measure::{font_size, on_resize};
+use hb_components::dom::measure::{font_size, on_resize};
 
 /// The width that every diagram must fit in, in SVG units. A narrower frame scales it down.
 pub const MIN_WIDTH: f64 = 360.0;

@@ -2,8 +2,8 @@
 
 use leptos::prelude::*;
 
-use super::playback::Player;
-use crate::reactive::shared::Shared;
+use hb_components::player::playback::Player;
+use hb_components::reactive::shared::Shared;
 use hb_sim::{History, Micros, World};
 
 /// A world state and the time interval in which it is valid.

@@ -2,9 +2,9 @@
 
 use leptos::prelude::*;
 
-use super::drawing::{label, path, polyline};
-use super::scale::{Numeric, Scale};
-use super::shape::svg;
+use hb_components::draw::drawing::{label, path, polyline};
+use hb_components::draw::scale::{Numeric, Scale};
+use hb_components::draw::shape::svg;
 use hb_sim::Micros;
 
 /// A comfortable distance between the ticks of a time axis.
@@ -123,7 +123,7 @@ pub fn format_time(time: Micros) -> String {
     }
 }
 
-#[cfg(all(test, feature = "ssr"))]
+#[cfg(test)]
 mod tests {
     use super::*;
 
