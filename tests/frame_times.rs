@@ -23,7 +23,7 @@ const PLAYBACK_CASES: &[(&str, &str)] = &[
     ("logical-clocks", "lab/logical-clocks/#run=logical-clocks"),
     ("quorum", "lab/quorum/#run=quorum;scenario=unlucky"),
     ("raft", "lab/raft/#run=raft"),
-    ("raft, nodes", "lab/raft/#run=raft;view=nodes"),
+    ("raft, timeline", "lab/raft/#run=raft;view=timeline"),
     ("hash-ring", "lab/hash-ring/#run=hash-ring"),
     ("saga", "lab/saga/#run=saga"),
     ("two-phase-commit", "lab/two-phase-commit/#run=two-phase-commit"),

@@ -248,8 +248,15 @@ fn fetches_only_current_lab() {
             .filter(name => /^labs-.*wasm$/.test(name)).sort()";
         let files = session.eval_strings(files).await;
 
-        // The workbench is in two of the groups that share a file.
-        let expected = ["labs-", "labs-quorum-", "labs-shared", "labs-shared", "labs-workbench-"];
+        // The workbench is in three of the groups that share a file.
+        let expected = [
+            "labs-",
+            "labs-quorum-",
+            "labs-shared",
+            "labs-shared",
+            "labs-shared",
+            "labs-workbench-",
+        ];
         assert_eq!(files.len(), expected.len(), "{files:?}");
         for (file, prefix) in files.iter().zip(expected) {
             assert!(file.starts_with(prefix), "expected {prefix} in {files:?}");

@@ -148,17 +148,17 @@ fn hides_controls_irrelevant_to_visualization() {
 }
 
 #[test]
-fn all_nodes_are_visible() {
+fn all_servers_are_visible() {
     browser().run_test(|session| async move {
         session.set_viewport_width(360).await;
         session.open(&lab::page("raft")).await;
-        lab::select_visualization(&session, "raft", "nodes").await;
-        let inside = "((stage, nodes) => nodes.length === 7
+        let inside = "((stage, nodes) => nodes.length === 5
                 && nodes.every(node => node.top > stage.top - 1 && node.bottom < stage.bottom + 1))
             (document.querySelector('.lab-stage').getBoundingClientRect(),
-                [...document.querySelectorAll('.node-diagram .node')]\
+                [...document.querySelectorAll('[data-canvas=narrow] [data-target]')]
+                    .filter(node => /^S[0-9]$/.test(node.ariaLabel))\
                     .map(node => node.getBoundingClientRect()))";
-        session.wait_until("all nodes are inside the visualization", inside).await;
+        session.wait_until("all servers are inside the visualization", inside).await;
     });
 }
 
@@ -207,8 +207,8 @@ fn mobile_and_desktop_show_same_run() {
         let mut wide = lab.snapshot().await;
 
         session.set_viewport_width(360).await;
-        let fits = "(svg => svg.getBoundingClientRect().width < 360 \
-            && svg.viewBox.baseVal.width === 360)(lab.querySelector('svg.space-time'))";
+        let fits = "(svg => svg.checkVisibility() && svg.getBoundingClientRect().width <= 360)
+            (lab.querySelector('[data-view=true-time] [data-canvas=narrow] > svg'))";
         lab.wait_until("the visualization re-renders for the narrow viewport", fits).await;
         let mut narrow = lab.snapshot().await;
 
@@ -217,7 +217,7 @@ fn mobile_and_desktop_show_same_run() {
             snapshot.as_object_mut().unwrap().remove("pictures");
         }
         assert_same(&wide, &narrow, "in a narrow viewport");
-        let marks = "lab.querySelectorAll('svg.space-time circle').length";
+        let marks = "lab.querySelectorAll('[data-view=true-time] [data-canvas=narrow] :is(circle, path)').length";
         lab.expect("the visualization has event markers", &format!("{marks} > 3")).await;
     });
 }

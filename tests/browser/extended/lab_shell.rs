@@ -374,7 +374,11 @@ fn comparison_uses_selected_visualization() {
             .await;
         let has = |selector| format!("document.querySelector('.compare-view {selector}')");
         session.wait_until("the comparison shows the scene", &has(".scene")).await;
-        crate::support::lab::select_visualization(&session, "raft", "nodes").await;
-        session.wait_until("the comparison shows nodes", &has(".node-diagram")).await;
+        let description = format!("{}?.ariaLabel", has("[data-canvas=wide] > svg"));
+        let before = serde_json::json!(session.eval_string(&description).await);
+
+        crate::support::lab::select_visualization(&session, "raft", "logs").await;
+        let has_changed = format!("({description} ?? {before}) !== {before}");
+        session.wait_until("the comparison changes its view", &has_changed).await;
     });
 }

@@ -43,7 +43,7 @@ fn finds_lost_write_and_plays_counterexample() {
             "!{}.hidden \
              && (box => box.top >= 0 && box.bottom <= innerHeight + 1)\
              ({}.getBoundingClientRect())",
-            query("[data-view=nodes]"),
+            query("[data-view=scene]"),
             query(".lab-player")
         );
         session.expect("the messages and player are visible", &in_view).await;

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use hb_labs as labs;
 use hb_sim::link;
 
+use crate::support::lab::EDITOR_CHUNKS;
 use crate::support::session::{SessionBuilder, browser};
 use crate::support::{sample_pages, site, sweep};
 
@@ -92,15 +93,19 @@ fn labs_files(suffix: &str) -> Vec<(String, String)> {
     files
 }
 
+/// The groups in `src/tools/xtask/chunks.rs`. Each has a file if its chunks share any code.
+const CHUNK_GROUPS: usize = 13;
+
 #[test]
 fn each_lab_is_in_exactly_one_chunk() {
     let files = labs_files(".wasm");
     let other_chunks = ["workbench", "lesson", "editor", "design-import", "exercise"];
-    let shared_files = 4;
+    let shared_files = files.iter().filter(|(name, _)| name.starts_with("labs-shared")).count();
+    assert!((1..=CHUNK_GROUPS).contains(&shared_files), "{shared_files} shared files");
     assert_eq!(
         files.len(),
-        1 + labs::LABS.len() + other_chunks.len() + shared_files,
-        "expected the main file, one chunk per lab, {other_chunks:?}, and the shared files"
+        1 + labs::LABS.len() + EDITOR_CHUNKS.len() + other_chunks.len() + shared_files,
+        "expected the main file, one chunk per lab and editor, {other_chunks:?}, and shared files"
     );
 
     let chunk_containing = |marker: &str| {
@@ -112,6 +117,13 @@ fn each_lab_is_in_exactly_one_chunk() {
         name.trim_start_matches("labs-").rsplit_once('-').map_or("main", |(chunk, _)| chunk)
     };
 
+    let scripts = labs_files(".js");
+    let is_shared_with_editor = |chunk: &str, lab: &str| {
+        let pairs = EDITOR_CHUNKS.into_iter().flat_map(|editor| [[lab, editor], [editor, lab]]);
+        let mut groups = pairs.map(|pair| format!("{chunk:?}: {pair:?}"));
+        groups.any(|group| scripts.iter().any(|(_, script)| script.contains(&group)))
+    };
+
     // The last string is from one of the SQL parser's errors.
     let markers = [
         ("editor", "Replace my design"),
@@ -120,14 +132,15 @@ fn each_lab_is_in_exactly_one_chunk() {
         ("isolation", "an SQL statement"),
     ];
     for (id, marker) in labs::LABS.iter().map(|lab| (lab.id, lab.about)).chain(markers) {
-        assert_eq!(chunk_containing(marker), id);
+        let chunk = chunk_containing(marker);
+        assert!(chunk == id || is_shared_with_editor(chunk, id), "{id} is in {chunk}");
     }
 
     // This string is from one of the TOML parser's errors.
     let toml_chunk = chunk_containing("invalid basic string");
     let group = format!(r#""{toml_chunk}": ["design-import", "editor"]"#);
     assert!(
-        labs_files(".js").iter().any(|(_, script)| script.contains(&group)),
+        scripts.iter().any(|(_, script)| script.contains(&group)),
         "the TOML parser is in {toml_chunk}, but only the editor and its import should load it"
     );
 }

@@ -1,9 +1,10 @@
 //! Tests for the workbench's sections, menus, and presentation mode.
 
 use fantoccini::key::Key;
+use serde_json::json;
 
 use crate::support::lab::{self, Lab};
-use crate::support::session::browser;
+use crate::support::session::{Session, browser};
 use crate::support::task::Task;
 
 #[test]
@@ -103,5 +104,42 @@ for key in [Key::Tab, Key::Tab, Key::Tab, Key::Enter] {
 
         session.click("[data-command=undo]").await;
         session.find(&format!("{listed}[hidden]")).await;
+    });
+}
+
+/// Returns the editors whose chunks the page has requested.
+async fn requested_editors(session: &Session) -> Vec<&'static str> {
+    let urls =
+        session.eval_strings("performance.getEntriesByType('resource').map(e => e.name)").await;
+    let is_requested =
+        |chunk: &&str| urls.iter().any(|url| url.contains(&format!("labs-{chunk}-")));
+    lab::EDITOR_CHUNKS.into_iter().filter(is_requested).collect()
+}
+
+#[test]
+fn an_editor_loads_when_its_view_opens_and_can_be_retried() {
+    browser().allow_console_messages().run_test(|session| async move {
+        session.devtools("Network.enable", json!({})).await;
+        let block = async |urls: &[&str]| {
+            session.devtools("Network.setBlockedURLs", json!({ "urls": urls })).await
+        };
+
+        for page in ["/lesson/hash-ring/", "/lab/hash-ring/"] {
+            session.open(page).await;
+            session.find(".lab-mount[data-ready]").await;
+            let editors = requested_editors(&session).await;
+            assert!(editors.is_empty(), "{page} requested {editors:?}");
+        }
+
+        block(&["*labs-key-counts-*"]).await;
+        session.set("[data-set=view]", "schemes").await;
+        let has_reason = "/^This view failed to load[.] .+[.]/
+            .test(document.querySelector('.lab-view-status')?.textContent)";
+        session.wait_until("the view says why it failed", has_reason).await;
+
+        block(&[]).await;
+        session.click(".lab-view-status button").await;
+        session.find("[data-view=schemes] table").await;
+        assert_eq!(requested_editors(&session).await, ["key-counts"]);
     });
 }

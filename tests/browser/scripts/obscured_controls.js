@@ -4,9 +4,7 @@
     const all = document.querySelectorAll('a[href], button, summary, select, input');
     for (const thing of [...all].filter(seen)) {
         if (thing.disabled || thing.matches('.skip, [type=file], .visually-hidden, [inert] *')) continue;
-        // Like the skip link, this list can be visually hidden until it has focus.
-        if (thing.closest('.in-flight-list')?.offsetWidth < 2) continue;
-        // So is the heading inside a fold, whose summary shows the same title.
+        // The heading inside a fold is visually hidden, because its summary shows the same title.
         if (thing.closest('.deeper > .prose > h2')?.offsetHeight < 2) continue;
         thing.scrollIntoView({ block: 'center', inline: 'center', behavior: 'instant' });
         const place = thing.getClientRects()[0];

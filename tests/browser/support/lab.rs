@@ -18,6 +18,19 @@ pub struct Lab {
 pub const NAME: &str = "clock-skew";
 const LAB: &str = "#lab-clock-skew";
 
+/// The chunks of the labs' editors.
+pub const EDITOR_CHUNKS: [&str; 9] = [
+    "cache-policies",
+    "events",
+    "histories",
+    "investigation",
+    "key-counts",
+    "request-trace",
+    "scores",
+    "sql",
+    "text",
+];
+
 /// Returns the path of a lab's workbench, such as `/lab/clock-skew/`.
 pub fn page(lab: &str) -> String {
     format!("/{}", lab_url(lab))

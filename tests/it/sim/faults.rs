@@ -155,8 +155,8 @@ fn paused_node_replies_after_resume() {
         ],
     );
     let paused = simulate(&[], &faults).world_at(Micros::from_millis(15));
-    let view = &paused.node_views()[1];
-    assert_eq!((view.status, view.waiting), (Status::Paused, 1));
+    assert_eq!(paused.members()[1].status, Status::Paused);
+    assert!(paused.node_fields(2).unwrap().fields.contains(&("events waiting", "1".to_owned())));
 }
 
 #[test]
@@ -323,8 +323,12 @@ fn skew_shifts_clock_but_not_timers() {
     );
     let history = simulate(&[], &faults);
     let clocks = |at| -> Vec<Option<String>> {
-        let views = history.world_at(Micros::from_millis(at)).node_views();
-        views.into_iter().map(|view| view.clock).collect()
+        let world = history.world_at(Micros::from_millis(at));
+        let clock = |node| {
+            let mut fields = world.node_fields(node)?.fields.into_iter();
+            fields.find_map(|(name, value)| (name == "clock").then_some(value))
+        };
+        vec![clock(1), clock(2)]
     };
     assert_eq!(clocks(1), [None, None]);
     let after = clocks(6);

@@ -7,7 +7,7 @@ use super::*;
 use hb_sim::FactValue;
 use hb_sim::export::Format;
 use hb_sim::model_check::{CheckStatus, Counterexample, DynModelChecker, Limits};
-use hb_sim::protocol::{Cluster, Trace};
+use hb_sim::protocol::Cluster;
 use hb_theory::histories::{self, Register};
 use hb_theory::time::Micros;
 
@@ -142,15 +142,6 @@ fn rejoining_server_deposes_leader_without_pre_vote() {
 fn distinguishes_stale_term_from_log_mismatch() {
     assert_transcript("scenario=rejoin", &["S1 receives rejection (term ", "from S5: steps down"]);
     assert_transcript("scenario=figure-7", &["S1 receives mismatch at 9 from "]);
-}
-
-#[test]
-fn links_appear_on_first_message() {
-    let links = Trace::from_history(&simulate("scenario=writes")).links();
-    // S1 requests votes at 10 ms and Ana writes at 100 ms. S2 and S3 never communicate.
-    assert_eq!(links.get(&(3, 4)), Some(&Micros::from_millis(10)));
-    assert_eq!(links.get(&(1, 3)), Some(&Micros::from_millis(100)));
-    assert_eq!(links.get(&(4, 5)), None);
 }
 
 #[test]

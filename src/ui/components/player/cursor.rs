@@ -98,11 +98,6 @@ impl Cursor {
         self.at.get()
     }
 
-    /// Returns the current time, unsubscribing on cleanup. Use this in short-lived views.
-    pub(crate) fn at_scoped(self) -> Micros {
-        scoped_memo(self.at).get()
-    }
-
     /// Returns the current time, but notifies the caller only when the cursor crosses an event.
     pub(crate) fn at_on_event(self) -> Micros {
         // Tracking is not enough: a memo has no dependencies until it has been read.
