@@ -100,7 +100,7 @@ impl ModelCheck {
     /// Plays the counterexample up to the violation, in the visualization that shows individual
     /// messages.
     fn play(self, counterexample: &Counterexample) {
-        self.playback.visualization.set("nodes".to_owned());
+        self.playback.visualization.set("scene".to_owned());
         self.playback.open_and_play(&counterexample.run, Some(&counterexample.property));
         self.playback.announce("Playing the counterexample. It stops at the violation.");
     }
