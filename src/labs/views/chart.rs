@@ -118,6 +118,11 @@ pub fn round_up(value: f64) -> f64 {
     candidates.find(|candidate| *candidate >= value).unwrap_or(10.0 * power)
 }
 
+/// Formats a tick that is a count, such as “2,000.”
+pub fn format_count(count: f64) -> String {
+    hb_service_lab::format::number(count)
+}
+
 /// Formats a tick in microseconds, such as “250 ms” or “−1.5 s.”
 pub fn format_micros(micros: f64) -> String {
     let sign = if micros < 0.0 { "−" } else { "" };

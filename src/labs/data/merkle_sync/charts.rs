@@ -2,7 +2,7 @@
 
 use hb_diagram::scene::{Align, Canvas, Dot, Label, Pill, Scene, Tone};
 use hb_lab_views::Frame;
-use hb_lab_views::chart::{Axis, Chart, LegendEntry, add_legend};
+use hb_lab_views::chart::{Axis, Chart, LegendEntry, add_legend, format_count};
 use hb_sim::prose::{count_of, format_thousands};
 
 use super::world::format_hashes;
@@ -62,11 +62,6 @@ fn add_run(scene: &mut Scene, chart: &Chart, world: &MerkleSync) {
     let places =
         [pill(-0.5, -1.5), pill(-1.0, 0.0), pill(0.0, -2.0), pill(0.5, 1.5), pill(-0.5, 2.0)];
     scene.add_first_that_fits("run/name", places);
-}
-
-#[expect(clippy::cast_possible_truncation, reason = "a count is at most twice the number of keys")]
-fn format_count(count: f64) -> String {
-    format_thousands(count.round() as u64)
 }
 
 fn description(world: &MerkleSync) -> String {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use hb_diagram::scene::{Canvas, Dot, Mark, Scene, Stat, Tone};
 use hb_lab_views::Frame;
-use hb_lab_views::chart::{Axis, Chart, LegendEntry, add_legend};
+use hb_lab_views::chart::{Axis, Chart, LegendEntry, add_legend, format_count};
 use hb_sim::prose::format_thousands;
 use hb_sim::{capitalize, join_names};
 
@@ -101,12 +101,13 @@ fn line_of(mode: GossipMode) -> LegendEntry {
     }
 }
 
-#[expect(clippy::cast_possible_truncation, reason = "the ticks are small whole numbers")]
 fn nodes_axis(nodes: u32) -> Axis {
     let powers = successors(Some(1), |power| Some(power * 10)).take_while(|power| *power <= nodes);
-    Axis::logarithmic("Uninformed nodes, in one run of each mode", ZERO..=nodes.into(), |count| {
-        format_thousands(count.round() as u64)
-    })
+    Axis::logarithmic(
+        "Uninformed nodes, in one run of each mode",
+        ZERO..=nodes.into(),
+        format_count,
+    )
     .with_ticks(powers.chain([0]).map(f64::from))
 }
 

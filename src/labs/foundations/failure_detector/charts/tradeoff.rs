@@ -2,7 +2,7 @@
 //! or margin selects a point on that curve.
 
 use hb_diagram::scene::{Align, Canvas, Dot, Mark, Pill, Point, Rect, Scene, Stat, Tone};
-use hb_lab_views::chart::{Axis, Chart, LegendEntry, ROW_HEIGHT, add_legend};
+use hb_lab_views::chart::{Axis, Chart, LegendEntry, ROW_HEIGHT, add_legend, format_count};
 use hb_lab_views::{Frame, Handle};
 use hb_sim::prose::format_thousands;
 use hb_sim::{MS, Micros, capitalize};
@@ -175,7 +175,6 @@ fn curve(kind: DetectorKind, params: &Params, runs: &[Heartbeats]) -> Vec<(f64, 
 }
 
 /// Lays out the axes. They don't depend on the timeout or margin, so they hold still in a drag.
-#[expect(clippy::cast_possible_truncation, reason = "the ticks are small whole numbers")]
 fn chart(params: &Params, canvas: Canvas) -> Chart {
     // Cassandra waits ln 10 (about 2.3) intervals per unit of φ, plus a margin of up to 5 s.
     // Akka waits longer when gaps vary widely. Otherwise, the longest timeout sets the range.
@@ -189,9 +188,8 @@ fn chart(params: &Params, canvas: Canvas) -> Chart {
     // At worst, every gap between heartbeats raises a false alarm.
     let max_alarms = (RUNS * ONE_MINUTE_LAST_SEQ) as f64;
     let title = format!("False alarms in {RUNS} one-minute runs");
-    let y =
-        Axis::logarithmic(title, ZERO..=max_alarms, |count| format_thousands(count.round() as u64))
-            .with_ticks([0.0, 1.0, 10.0, 100.0, 1_000.0]);
+    let y = Axis::logarithmic(title, ZERO..=max_alarms, format_count)
+        .with_ticks([0.0, 1.0, 10.0, 100.0, 1_000.0]);
     Chart::new(Rect { top: ROW_HEIGHT, ..canvas.bounds() }, x, y)
 }
 

@@ -1,7 +1,7 @@
 //! The latency of first attempts, and where the timeout cuts them off.
 
 use hb_diagram::scene::{Align, Canvas, Label, Mark, Point, Rect, Scene, Stat, Tone};
-use hb_lab_views::chart::{Axis, Chart, ROW_HEIGHT};
+use hb_lab_views::chart::{Axis, Chart, ROW_HEIGHT, format_count};
 use hb_lab_views::{Frame, Handle};
 use hb_sim::Micros;
 use hb_sim::prose::format_thousands;
@@ -65,12 +65,12 @@ pub fn handles(frame: &Frame<'_, Timeouts>, canvas: Canvas) -> Vec<Handle> {
     vec![line_handle(&chart(canvas), TIMEOUT, frame.run.config.get(TIMEOUT))]
 }
 
-#[expect(clippy::cast_possible_truncation, reason = "the ticks are small whole numbers")]
 fn chart(canvas: Canvas) -> Chart {
-    let y =
-        Axis::logarithmic("First attempts by latency, on a log scale", ZERO..=MAX_CALLS, |count| {
-            format_thousands(count.round() as u64)
-        });
+    let y = Axis::logarithmic(
+        "First attempts by latency, on a log scale",
+        ZERO..=MAX_CALLS,
+        format_count,
+    );
     let mut chart = latency_chart(canvas.bounds(), "", y);
     chart.plot.right = canvas.bounds().right - 2.0 * COLUMN_WIDTH - 2.0;
     chart.plot.bottom -= 1.5 * ROW_HEIGHT;
