@@ -70,8 +70,7 @@ pub async fn clipped_elements(session: &Session) -> Vec<String> {
         .eval_strings(&format!(
             "[...document.querySelectorAll('main *')]
                 .filter(e => e.checkVisibility() \
-                    && !e.closest('.visually-hidden, svg, math, .playhead-line, .metric-cursor, \
-                    .reveal-window, .overlay') \
+                    && !e.closest('.visually-hidden, svg, math, .metric-cursor') \
                     && e.getBoundingClientRect().right > {PRINT_WIDTH} + 1)
                 .map(e => e.outerHTML.slice(0, 160))"
         ))
