@@ -1,6 +1,7 @@
 //! Numbers, names, and lists as they appear in labels and explanations.
 
 use hb_theory::Micros;
+pub(crate) use hb_theory::prose::{count, format_thousands as grouped};
 
 /// The smallest share that [`percent`] doesn't round down to 0% is one in this many.
 pub(crate) const PERCENT_RESOLUTION: u64 = 10_000;
@@ -8,20 +9,6 @@ pub(crate) const PERCENT_RESOLUTION: u64 = 10_000;
 /// Formats an amount such as `$2,350`.
 pub fn dollars(amount: u64) -> String {
     format!("${}", grouped(amount))
-}
-
-/// Formats a number with thousands separators, as in `2,350`.
-pub(crate) fn grouped(number: u64) -> String {
-    match number {
-        0..1_000 => number.to_string(),
-        _ => format!("{},{:03}", grouped(number / 1_000), number % 1_000),
-    }
-}
-
-/// Counts a noun that has a regular plural.
-pub(crate) fn count(number: usize, noun: &str) -> String {
-    let suffix = if number == 1 { "" } else { "s" };
-    format!("{} {noun}{suffix}", grouped(number as u64))
 }
 
 /// Formats a share, rounding down so that a near miss never looks like a pass. So that an empty

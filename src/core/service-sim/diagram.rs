@@ -1,6 +1,7 @@
 //! Describes a design as an architecture diagram.
 
 use hb_diagram::{Component, Connection, Diagram, Kind};
+use hb_theory::prose::count;
 
 use crate::{
     Broker, BrokerKind, Cache, Call, Database, DatabaseKind, Design, Replication, Service, Step,
@@ -226,11 +227,6 @@ fn verb<'a>(step: &Step, call: &'a Call) -> &'a str {
         Step::Write(_) | Step::ConditionalWrite(_) | Step::Increment(_) => WRITE,
         _ => call.to.split_once('.').map_or("call", |(_, endpoint)| endpoint),
     }
-}
-
-/// Formats a number with its noun, such as `2 shards`.
-fn count(number: usize, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
 
 /// Says what some calls do, and then lists their timeouts, retries, and other policies.

@@ -2,6 +2,8 @@
 
 use std::borrow::Borrow;
 
+pub use hb_theory::prose::{count_of, format_thousands};
+
 /// Capitalizes the first letter of `text`.
 pub fn capitalize(text: &str) -> String {
     let mut chars = text.chars();
@@ -29,12 +31,6 @@ pub fn join_names<S: Borrow<str>>(names: &[S]) -> String {
     }
 }
 
-/// Formats a count with a noun whose plural ends in “s”: `1 replica`, or `2,000 replicas`.
-pub fn count_of(count: u64, noun: &str) -> String {
-    let suffix = if count == 1 { "" } else { "s" };
-    format!("{} {noun}{suffix}", format_thousands(count))
-}
-
 /// Returns the letters that name the machine at a zero-based index: A to Z, and then AA, AB, and
 /// so on.
 pub fn machine_letter(index: usize) -> String {
@@ -42,19 +38,6 @@ pub fn machine_letter(index: usize) -> String {
     let mut name = (index / LETTERS).checked_sub(1).map(machine_letter).unwrap_or_default();
     name.extend(('A'..='Z').nth(index % LETTERS));
     name
-}
-
-/// Formats a number with thousands separators: `1,000,000`.
-pub fn format_thousands(number: u64) -> String {
-    let digits = number.to_string();
-    let mut text = String::new();
-    for (index, digit) in digits.chars().enumerate() {
-        if index > 0 && (digits.len() - index).is_multiple_of(3) {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text
 }
 
 /// Formats an amount in dollars: `$1,200`, or `−$5`.

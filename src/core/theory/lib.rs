@@ -30,7 +30,7 @@
 //! - `stats.rs` has the quantiles and confidence intervals that the page and the CLI report.
 //! - `Micros` is simulated time in integer microseconds, and `Random` is the portable random number
 //!   generator.
-//! - `text.rs` decodes user-supplied files.
+//! - `text.rs` decodes user-supplied files, and `prose.rs` formats counts.
 //!
 //! # Invariants
 //!
@@ -45,6 +45,7 @@ pub mod corpus;
 pub mod hashing;
 pub mod histories;
 pub mod pbs;
+pub mod prose;
 pub mod random;
 pub mod stats;
 pub mod text;

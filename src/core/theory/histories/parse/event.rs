@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::histories::value::Value;
+use crate::prose;
 
 /// The valid event types, for error messages.
 pub(super) const EXPECTED_KINDS: &str = ":invoke, :ok, :fail, or :info";
@@ -85,11 +86,11 @@ impl ParsedEvents {
         let mut notes = Vec::new();
 
         for (name, count) in &self.skipped_by_process {
-            let events = pluralize(*count, "event");
+            let events = prose::count(*count, "event");
             notes.push(format!("Skipped {events} from process :{name}."));
         }
         if self.unrelated_lines > 0 {
-            let lines = pluralize(self.unrelated_lines, "line");
+            let lines = prose::count(self.unrelated_lines, "line");
             notes.push(format!("Skipped {lines} with no operation."));
         }
 
@@ -101,7 +102,7 @@ impl ParsedEvents {
         }
 
         if self.missing_process > 0 {
-            let events = pluralize(self.missing_process, "event");
+            let events = prose::count(self.missing_process, "event");
             let note = format!("Treated {events} with no :process as coming from a single client.");
             notes.push(note);
         }
@@ -110,10 +111,4 @@ impl ParsedEvents {
         }
         notes
     }
-}
-
-/// Formats a count, as in `1 line` or `2 lines`.
-pub(super) fn pluralize(count: usize, noun: &str) -> String {
-    let suffix = if count == 1 { "" } else { "s" };
-    format!("{count} {noun}{suffix}")
 }

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use super::event::{Event, Kind, pluralize};
+use super::event::{Event, Kind};
 use super::{NilRead, ParseError, excerpt};
 use crate::cast;
 use crate::histories::notation::EdnNotation;
 use crate::histories::operation::{History, MAX_OPERATIONS, Operation, OperationResult};
 use crate::histories::value::Value;
+use crate::prose;
 use crate::time::Micros;
 
 /// Builds a history from events. Until it finishes, operation times are event positions.
@@ -150,11 +151,11 @@ impl<M: EdnNotation> HistoryBuilder<M> {
     pub(super) fn notes(&self) -> Vec<String> {
         let mut notes = Vec::new();
         if self.unknown_reads > 0 {
-            let reads = pluralize(self.unknown_reads, "read");
+            let reads = prose::count(self.unknown_reads, "read");
             notes.push(format!("Ignored {reads} of nil, treating the result as unknown."));
         }
         if self.stray_infos > 0 {
-            let events = pluralize(self.stray_infos, "event");
+            let events = prose::count(self.stray_infos, "event");
             notes.push(format!(
                 "Skipped {events} of type :info from clients with no pending operation."
             ));
