@@ -1,13 +1,13 @@
 //! Inspector fields for servers and messages. Field names follow Figures 2 and 13 of the paper, and
 //! Figure 6.1 of the dissertation for client messages.
 
+use super::Raft;
 use super::log::{Entry, EntryId, Index, Log, Term};
 use super::message::{ClientOp, ClientResponse, Message, STALE_TERM, Timer};
 use super::queries::{find_server, leader, servers};
 use super::quorum::{Membership, Voters};
 use super::roster::{describe_command, format_key_value, key_name, node_name};
 use super::server::{Progress, Role, Server};
-use super::{Node, Raft};
 use hb_sim::protocol::{Cluster, Envelope, InspectorFields, NodeId};
 use hb_sim::{ActionTarget, Micros};
 

@@ -3,9 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::declaration::LAB;
-use super::node::{
-    BROKER, DATABASE, Message, NO_ORDER, Node, ORDERS, OrderId, Process, RELAY, SHIPPING, Timer,
-};
+use super::node::{BROKER, DATABASE, Message, NO_ORDER, Node, OrderId, Process, RELAY, Timer};
 use super::note::Note;
 use super::outcome::Outcome;
 use super::params::{Params, order_number};

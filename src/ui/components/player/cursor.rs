@@ -7,7 +7,6 @@ use leptos::prelude::*;
 
 use super::history_handle::HistoryHandle;
 use super::speed::Speed;
-use crate::reactive::memo::scoped_memo;
 use crate::reactive::shared::Shared;
 use hb_sim::Micros;
 

@@ -46,12 +46,6 @@ impl<T: Numeric> Axis<T> {
         Self { scale: *scale, placement, ticks: Vec::new(), title: None }
     }
 
-    /// Adds ticks at round values, at least `spacing` apart.
-    pub fn ticks(self, spacing: f64, format: impl Fn(T) -> String) -> Self {
-        let values = self.scale.ticks(spacing);
-        self.tick_values(values, format)
-    }
-
     /// Adds ticks at the given values.
     pub fn tick_values(
         self,

@@ -42,18 +42,6 @@ impl Bounds {
         }
     }
 
-    /// Returns whether there is room for longer labels or a second column.
-    #[must_use]
-    pub fn is_wide(self) -> bool {
-        self.width >= 1.5 * MIN_WIDTH
-    }
-
-    /// Stretches an x coordinate or width from the minimum layout to these bounds.
-    #[must_use]
-    pub fn x(self, x: f64) -> f64 {
-        x * (self.width / MIN_WIDTH)
-    }
-
     /// Stretches a y coordinate or height from the minimum layout to these bounds.
     #[must_use]
     pub fn y(self, y: f64) -> f64 {
@@ -89,12 +77,6 @@ impl Frame {
     #[must_use]
     pub fn get(self) -> Bounds {
         self.bounds.get()
-    }
-
-    /// Returns the width as a signal.
-    #[must_use]
-    pub fn width(self) -> Signal<f64> {
-        Signal::derive(move || self.get().width)
     }
 
     /// Returns the `viewBox` of a layer and subscribes to it.
@@ -156,7 +138,7 @@ mod tests {
     fn extra_space_stretches_the_layout() {
         let bounds = Bounds::fit(200.0, (900.0, 400.0));
         assert_eq!((bounds.width, bounds.height), (900.0, 400.0));
-        assert_eq!((bounds.x(180.0), bounds.y(50.0)), (450.0, 100.0));
+        assert_eq!(bounds.y(50.0), 100.0);
     }
 
     #[test]
