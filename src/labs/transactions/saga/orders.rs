@@ -155,18 +155,9 @@ pub(super) fn stuck_operations(world: &Cluster<Saga>) -> Vec<SagaId> {
 /// Returns `(rejected, holder)` pairs in which an order was rejected because of stock that another
 /// order held and later released.
 pub(super) fn dirty_reads(world: &Cluster<Saga>) -> Vec<(SagaId, SagaId)> {
-    let mut found = Vec::new();
-    for service in services(world) {
-        let was_released = |holder: &SagaId| {
-            let record = service.records.get(holder);
-            record.is_some_and(|record| record.undone > 0)
-        };
-        for (saga, record) in &service.records {
-            let holders = record.blocked_by.iter().filter(|holder| was_released(holder));
-            found.extend(holders.map(|holder| (*saga, *holder)));
-        }
-    }
-    found
+    records(world)
+        .flat_map(|(_, saga, record)| record.released_by.iter().map(move |holder| (saga, *holder)))
+        .collect()
 }
 
 /// Finds a step whose effect contradicts the reported outcome of its order.

@@ -53,6 +53,8 @@ pub struct Record {
     pub undo_attempts: u32,
     /// The unfinished sagas that held the stock when this one was rejected.
     pub blocked_by: BTreeSet<SagaId>,
+    /// Those of them that have released an item since.
+    pub released_by: BTreeSet<SagaId>,
     /// Why the latest unsuccessful attempt at the transaction had no effect.
     pub last_failure: Option<RequestResult>,
 }
@@ -314,8 +316,19 @@ impl Service {
         self.balance = self.balance.saturating_sub(self.price(params));
         self.pending.remove(&saga);
         if self.step == STOCK_STEP {
-            self.stock = self.stock.saturating_add(1);
+            self.release_stock(saga);
         }
         RequestResult::Applied
+    }
+
+    /// Returns an item to stock, too late for the orders that were rejected while `holder` had it.
+    fn release_stock(&mut self, holder: SagaId) {
+        self.stock = self.stock.saturating_add(1);
+
+        for record in self.records.values_mut() {
+            if record.blocked_by.contains(&holder) {
+                record.released_by.insert(holder);
+            }
+        }
     }
 }

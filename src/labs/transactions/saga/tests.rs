@@ -425,3 +425,9 @@ fn the_timeline_shows_a_rejection_and_its_refund_on_a_phone() {
         assert!(texts.iter().any(|text| text.contains(expected)), "{expected}: {texts:?}");
     }
 }
+
+#[test]
+fn a_release_before_the_rejection_is_not_a_dirty_read() {
+    let link = "stock=1;keys=off;do=15ms:delay:m3:400ms,600ms:order:n1";
+    assert_eq!(invariant_status(link, "isolation"), InvariantStatus::Holds);
+}
