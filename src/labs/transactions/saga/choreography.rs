@@ -144,14 +144,16 @@ impl Saga {
     ) {
         ctx.send(from, Message::EventAck(saga, event));
 
+        // Without idempotency keys, copies of an event can end differently. Ana has been told the
+        // first outcome, so it stands.
+        if let Some(Some(reported)) = orders.outcomes.get(&saga) {
+            return ctx.note(Note::OrderClosed(saga, *reported));
+        }
+
         let outcome = match event {
             SagaEvent::Committed(_) => SagaOutcome::Committed,
             _ => SagaOutcome::Compensated,
         };
-        if orders.outcomes.get(&saga) == Some(&Some(outcome)) {
-            return ctx.note(Note::OrderClosed(saga, outcome));
-        }
-
         orders.outcomes.insert(saga, Some(outcome));
         ctx.cancel_timer(Timer::Deadline(saga));
         ctx.send(CLIENT, Message::Ended(saga, outcome));

@@ -98,8 +98,10 @@ pub(super) fn bill(world: &Cluster<Saga>) -> Bill {
 
 /// Returns what a service should hold: one charge for each order that still stands.
 pub(super) fn amount_due(world: &Cluster<Saga>, service: &Service) -> i64 {
-    let standing = service.records.iter().filter(|(saga, record)| {
-        record.done > 0 && record.undone == 0 && status(world, **saga) != SagaStatus::Compensated
+    let standing = service.records.iter().filter(|(saga, record)| match status(world, **saga) {
+        SagaStatus::Committed => record.is_in_effect(),
+        SagaStatus::Compensated => false,
+        SagaStatus::Running | SagaStatus::Stuck => record.done > 0 && record.undone == 0,
     });
     service.price(world.protocol().params()) * cast::<i64>(standing.count())
 }

@@ -431,3 +431,15 @@ fn a_release_before_the_rejection_is_not_a_dirty_read() {
     let link = "stock=1;keys=off;do=15ms:delay:m3:400ms,600ms:order:n1";
     assert_eq!(invariant_status(link, "isolation"), InvariantStatus::Holds);
 }
+
+#[test]
+fn a_choreography_reports_only_one_outcome() {
+    let copied = "style=choreography;keys=off;do=15ms:duplicate:m3";
+
+    let fails_first = format!("{copied};t3=succeeds;stock=1");
+    assert!(headline(&fails_first).starts_with("Order 1 is reported as compensated, but"));
+
+    let commits_first = format!("{copied};t3=fails-once;retries=0");
+    check_outcome(&commits_first, Metric::Outcome, SagaStatus::Committed);
+    assert_eq!(bill(simulate(&commits_first).last()).due, 800);
+}
