@@ -74,12 +74,16 @@ impl<'a> Evidence<'a> {
         match orders::status(self.world, saga) {
             SagaStatus::Committed => None,
             SagaStatus::Compensated => self.cause(saga).map(Reason::TurnedBack),
-            SagaStatus::Stuck => self.blocker(saga).map(Reason::Stuck),
+            SagaStatus::Stuck => self.blocker(saga).map(Reason::Stuck).or_else(|| self.stall(saga)),
             SagaStatus::Running if !self.is_received(saga) => Some(Reason::NotReceived),
-            SagaStatus::Running => match self.standstill(saga)? {
-                Progress::Stalled(step) => Some(Reason::Stalled(step)),
-                _ => None,
-            },
+            SagaStatus::Running => self.stall(saga),
+        }
+    }
+
+    fn stall(self, saga: SagaId) -> Option<Reason> {
+        match self.standstill(saga)? {
+            Progress::Stalled(step) => Some(Reason::Stalled(step)),
+            _ => None,
         }
     }
 
@@ -285,16 +289,28 @@ impl<'a> Evidence<'a> {
             return Some(self.failed_compensation(service));
         }
 
-        // Only the acknowledgment of an earlier event may be missing, so the latest one matters.
         let is_dead = |letter| {
             let mut outboxes = self.world.states().filter_map(Node::outbox);
             outboxes.any(|outbox| outbox.dead_letters.contains(&letter))
         };
-        self.notes().rev().find_map(|note| match *note {
+        let letters = Vec::from_iter(self.notes().filter_map(|note| match *note {
             Note::Undelivered(saga, event) if saga == order && is_dead((saga, event)) => {
-                Some(Blocker::Unacknowledged(event))
+                Some(event)
             }
             _ => None,
+        }));
+
+        // An event that lacks only its acknowledgment holds nothing up, so any other cause wins.
+        let lost = letters.iter().rfind(|event| !self.has_arrived(order, **event));
+        let latest = letters.last().filter(|_| self.stall(order).is_none());
+        lost.or(latest).copied().map(Blocker::Unacknowledged)
+    }
+
+    fn has_arrived(self, order: SagaId, published: SagaEvent) -> bool {
+        self.events.iter().any(|entry| {
+            let EventKind::Received(envelope) = &entry.event.kind else { return false };
+            let Message::Event(saga, event, _) = envelope.message else { return false };
+            (saga, event) == (order, published)
         })
     }
 

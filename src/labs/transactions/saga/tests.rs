@@ -443,3 +443,10 @@ fn a_choreography_reports_only_one_outcome() {
     check_outcome(&commits_first, Metric::Outcome, SagaStatus::Committed);
     assert_eq!(bill(simulate(&commits_first).last()).due, 800);
 }
+
+#[test]
+fn a_stall_is_not_blamed_on_an_event_that_arrived() {
+    let link = "scenario=silent-stall;do=15ms:cut:n3-n2";
+    assert!(headline(link).ends_with("stalled: hotel hung."));
+    assert!(headline(&format!("{link},30ms:order:n1")).ends_with("because hotel hung."));
+}
