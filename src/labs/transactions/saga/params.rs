@@ -319,7 +319,8 @@ parameters! {
             escalated to an operator.");
     DEADLINE: Micros = Parameter::time("deadline", "Deadline", (0, 5_000), 0, 50)
         .zero_label("none")
-        .help("Choreography only: how long an order can run before it is canceled.");
+        .help("Choreography only: how long an order can run before it is canceled. The time \
+            starts over if the order service restarts.");
     RECOVERY: Recovery =
         Parameter::choice("recovery", "Crash recovery", Recovery::Forward.as_default())
             .help("What the orchestrator does with unfinished sagas after it restarts.");
