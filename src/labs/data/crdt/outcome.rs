@@ -173,8 +173,9 @@ impl OverdraftCause {
             is_covered.then_some(Self::MissingDeposit { spender: withdrawal.origin, depositor })
         });
 
-        let concurrent = withdrawals().find_map(|first| {
-            let second = withdrawals().find(|second| {
+        // The balance may have covered earlier races, so name the latest one.
+        let concurrent = withdrawals().rev().find_map(|second| {
+            let first = withdrawals().rfind(|first| {
                 !first.is_included_in(second.version) && !second.is_included_in(first.version)
             })?;
             Some(Self::Concurrent([first.origin, second.origin]))

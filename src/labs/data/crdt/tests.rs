@@ -200,3 +200,10 @@ fn offers_fit_the_data_and_the_network() {
         assert_eq!(Vec::from_iter(usable.map(|offer| offer.label)).join(", "), expected);
     }
 }
+
+#[test]
+fn an_overdraft_is_not_blamed_on_an_earlier_harmless_race() {
+    let link = "scenario=account;phones=3;do=1ms:line,2ms:subtract:n1:1,3ms:subtract:n2:1,4ms:line,\
+                5ms:line,6ms:subtract:n2:80,7ms:subtract:n3:80,8ms:line;at=end";
+    assert!(explanation_of(link).callout.unwrap().starts_with("Neither B nor C"));
+}
