@@ -122,9 +122,14 @@ pub(super) fn divergence(replicas: &Replicas) -> Option<String> {
     let [left, right] =
         [left, right].map(|phone| replicas.data().format_value(phone.state.value()));
     let [first, second] = [first, second].map(machine_letter);
-    Some(format!(
-        "Phones {first} and {second} received the same edits but show {left} and {right}."
-    ))
+
+    // Only the start of a long text is quoted.
+    let shown = if left == right {
+        format!("texts that differ after {left}")
+    } else {
+        format!("{left} and {right}")
+    };
+    Some(format!("Phones {first} and {second} received the same edits but show {shown}."))
 }
 
 /// Describes the first phone whose count or cart doesn't match the edits it has received.

@@ -207,3 +207,10 @@ fn an_overdraft_is_not_blamed_on_an_earlier_harmless_race() {
                 5ms:line,6ms:subtract:n2:80,7ms:subtract:n3:80,8ms:line;at=end";
     assert!(explanation_of(link).callout.unwrap().starts_with("Neither B nor C"));
 }
+
+#[test]
+fn diverged_texts_are_not_quoted_as_equal() {
+    let link = "data=note;text=no-tiebreaker;input=9:0:abcdefghijklmnopqrstuvwxyz,35:0:1,35:0:2;\
+                do=1ms:type:n1:1,2ms:line,3ms:type:n1:2,4ms:type:n2:3,5ms:line;at=end";
+    assert!(explanation_of(link).headline.contains("texts that differ after “Buy milk.abc"));
+}
