@@ -35,7 +35,7 @@ pub(super) const fn all<W: AsRef<Replicas>>() -> [Property<W>; 3] {
             .tested_when(|world| has_merged(world.as_ref()), "No phone has received an edit."),
         Property::new(NOT_OVERDRAWN, "Balance is never negative")
             .description(
-                "The balance never drops below zero. Each phone checks it before allowing a \
+                "No phone shows a balance below zero. Each checks its own before allowing a \
                  withdrawal.",
             )
             .check(|world: &W| overdraft(world.as_ref()).map_or(Ok(()), violated))
