@@ -201,10 +201,14 @@ impl Raft {
         }
 
         let (value, index) = match response {
-            ClientResponse::NotLeader(Some(leader)) => {
+            // Following every copy of a redirect would multiply the requests in flight.
+            ClientResponse::NotLeader(_, attempt) if client.attempt != Some(attempt) => {
+                return Decision::IgnoredStale;
+            }
+            ClientResponse::NotLeader(Some(leader), _) => {
                 return self.retry_request(client, leader, ctx);
             }
-            ClientResponse::NotLeader(None) => {
+            ClientResponse::NotLeader(None, _) => {
                 let outstanding = client.outstanding_op();
                 return outstanding.map_or(Decision::IgnoredStale, Decision::AwaitingLeader);
             }

@@ -197,7 +197,7 @@ fn response_fields(response: ClientResponse) -> Vec<(&'static str, String)> {
         ClientResponse::Value(key, value, _) => {
             vec![ok, ("response", format_key_value(key, value))]
         }
-        ClientResponse::NotLeader(leader) => vec![
+        ClientResponse::NotLeader(leader, _) => vec![
             ("status", "NOT_LEADER".to_owned()),
             ("leaderHint", leader.map_or_else(|| "none".to_owned(), node_name)),
         ],

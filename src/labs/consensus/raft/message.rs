@@ -117,8 +117,8 @@ pub enum ClientResponse {
     Written(Index),
     /// The key, its value, and the last applied index at the time of the read.
     Value(u8, u32, Index),
-    /// A redirect to the leader, if one is known.
-    NotLeader(Option<NodeId>),
+    /// A redirect to the leader, if one is known, and the attempt that it answers.
+    NotLeader(Option<NodeId>, u32),
 }
 
 /// A timer set by a server or client.
@@ -183,8 +183,8 @@ pub(super) fn label(message: &Message) -> Label {
         Message::Reply { response, .. } => Label::reply(match response {
             ClientResponse::Written(_) => "ack".to_owned(),
             ClientResponse::Value(key, value, _) => format_key_value(*key, *value),
-            ClientResponse::NotLeader(Some(leader)) => format!("try {}", node_name(*leader)),
-            ClientResponse::NotLeader(None) => "no leader".to_owned(),
+            ClientResponse::NotLeader(Some(leader), _) => format!("try {}", node_name(*leader)),
+            ClientResponse::NotLeader(None, _) => "no leader".to_owned(),
         }),
     }
 }

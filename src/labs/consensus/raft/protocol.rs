@@ -105,8 +105,8 @@ impl Raft {
             Message::InstallSnapshot { term, round, snapshot } => {
                 self.handle_install_snapshot(server, Header { from, term, round }, snapshot, step)
             }
-            Message::Request { serial, op, .. } => {
-                self.handle_client_request(server, from, serial, op, step)
+            Message::Request { serial, attempt, op } => {
+                self.handle_client_request(server, from, serial, attempt, op, step)
             }
             Message::Reply { .. } => Decision::Unsupported,
         }

@@ -459,7 +459,7 @@ mod tests {
         // S2 rejects round 5 of an earlier term. Then a read starts round 1 of this term.
         let old_round = Header { from: S1 + 1, term: 3, round: 5 };
         raft.handle_append_rejection(&mut leader, old_round, 0, STALE_TERM, &mut step);
-        raft.handle_client_request(&mut leader, READER, 1, ClientOp::Read(0), &mut step);
+        raft.handle_client_request(&mut leader, READER, 1, 1, ClientOp::Read(0), &mut step);
         assert_eq!(step.effects.reads_served, 0);
 
         let new_round = Header { round: 1, ..old_round };

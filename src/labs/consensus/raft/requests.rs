@@ -20,17 +20,18 @@ impl Raft {
         server: &mut Server,
         client: NodeId,
         serial: u32,
+        attempt: u32,
         op: ClientOp,
         step: &mut Step<'_, '_>,
     ) -> Decision {
         if !server.is_leader() {
-            let response = ClientResponse::NotLeader(server.leader);
+            let response = ClientResponse::NotLeader(server.leader, attempt);
             step.ctx.send(client, Message::Reply { serial, response });
             return Decision::Redirected(server.leader);
         }
 
         if let Some(target) = self.transfer_target(server) {
-            let response = ClientResponse::NotLeader(Some(target));
+            let response = ClientResponse::NotLeader(Some(target), attempt);
             step.ctx.send(client, Message::Reply { serial, response });
             return Decision::RedirectedToTransferee(target);
         }

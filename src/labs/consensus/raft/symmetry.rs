@@ -68,7 +68,7 @@ pub(super) fn permute_message(message: &mut Message, permutation: &Permutation) 
         Message::InstallSnapshot { snapshot: sent, .. } => {
             *sent = permute_snapshot(*sent, permutation);
         }
-        Message::Reply { response: ClientResponse::NotLeader(Some(leader)), .. } => {
+        Message::Reply { response: ClientResponse::NotLeader(Some(leader), _), .. } => {
             *leader = permutation.apply(*leader);
         }
         Message::RequestVote { .. }

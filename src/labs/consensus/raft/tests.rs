@@ -12,6 +12,7 @@ use hb_theory::histories::{self, Register};
 use hb_theory::time::Micros;
 
 mod actions;
+mod races;
 
 hb_test_support::lab_helpers!(Cluster<Raft>);
 
