@@ -13,6 +13,7 @@ use hb_sim::cast;
 
 impl Raft {
     /// Asks the leader to change the membership. Each decimal digit of `digits` is a server number.
+    /// This replaces a change that still waits for a server to catch up, which it may never do.
     pub(super) fn propose_conf_change(
         &self,
         server: &mut Server,
@@ -57,10 +58,7 @@ impl Raft {
             Some(ConfChangeError::Empty)
         } else if leader_state.transfer.is_some() {
             Some(ConfChangeError::TransferInProgress)
-        } else if current.is_joint()
-            || server.members_index > server.commit_index
-            || leader_state.pending_members.is_some()
-        {
+        } else if current.is_joint() || server.members_index > server.commit_index {
             Some(ConfChangeError::ChangeInProgress)
         } else if changed == 0 {
             Some(ConfChangeError::Unchanged)

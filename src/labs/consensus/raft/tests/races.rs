@@ -15,3 +15,13 @@ fn duplicate_redirects_do_not_multiply_requests() {
 
     assert!(simulate(&text).entries().len() < 1_000);
 }
+
+#[test]
+fn dead_joiner_does_not_block_later_changes() {
+    let text =
+        link("spares=1;do=0ms:crash:n6,10ms:timeout:n3,100ms:members:n3:1234,500ms:members:n3:12");
+
+    let history = simulate(&text);
+    let (_, leader) = leader(history.last()).unwrap();
+    assert_eq!(leader.members.all().count(), 2);
+}
