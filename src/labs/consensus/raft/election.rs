@@ -333,7 +333,7 @@ impl Raft {
         let noop_index = server.log.last().index.saturating_add(1);
         server.role = Role::Leader(Box::new(LeaderState::new(self.server_count(), noop_index)));
         server.leader = Some(step.me());
-        server.ghost.last_led_term = server.current_term;
+        server.ghost.led_terms.push((server.current_term, None));
 
         step.ctx.cancel_timer(Timer::Election);
         step.ctx.set_timer(Timer::Heartbeat, self.params().heartbeat_interval);

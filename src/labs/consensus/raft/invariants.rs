@@ -66,12 +66,12 @@ pub(super) const ALL: &[Property<Cluster<Raft>>] = &[
 ];
 
 fn has_had_leader(world: &Cluster<Raft>) -> bool {
-    servers(world).any(|(_, server)| server.ghost.last_led_term > 0)
+    servers(world).any(|(_, server)| server.ghost.last_led_term() > 0)
 }
 
 fn has_leader_after_commit(world: &Cluster<Raft>) -> bool {
-    let mut commits = servers(world).filter_map(|(_, server)| server.ghost.last_committed);
-    commits.any(|(_, term)| servers(world).any(|(_, server)| server.ghost.last_led_term > term))
+    let mut commits = servers(world).filter_map(|(_, server)| server.ghost.commits().next());
+    commits.any(|(_, term)| servers(world).any(|(_, server)| server.ghost.last_led_term() > term))
 }
 
 fn has_checked_read(world: &Cluster<Raft>) -> bool {
@@ -135,7 +135,7 @@ fn election_safety(world: &Cluster<Raft>) -> Result<(), Violation> {
         return Ok(());
     };
 
-    let rival = other_servers(world, me).find(|(_, other)| other.ghost.last_led_term == term);
+    let rival = other_servers(world, me).find(|(_, other)| other.ghost.has_led(term));
     let Some((rival, _)) = rival else {
         return Ok(());
     };
@@ -231,8 +231,8 @@ fn leader_completeness(world: &Cluster<Raft>) -> Result<(), Violation> {
     for (peer, other) in other_servers(world, me) {
         // A new leader must have every entry that others committed.
         if just_won
-            && let Some((id, term)) = other.ghost.last_committed
-            && term < server.current_term
+            && let Some((id, term)) =
+                other.ghost.commits().find(|(_, term)| *term < server.current_term)
             && !server.log.contains(id)
         {
             return missing_committed_entry((me, server), (peer, other), id, term);
@@ -240,7 +240,7 @@ fn leader_completeness(world: &Cluster<Raft>) -> Result<(), Violation> {
 
         // A newly committed entry must be in the log of every leader of a later term.
         if just_committed
-            && let Some((id, term)) = server.ghost.last_committed
+            && let Some((id, term)) = server.ghost.commits().next()
             && other.is_leader()
             && other.current_term > server.current_term
             && !other.log.contains(id)

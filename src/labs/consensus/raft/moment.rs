@@ -82,14 +82,14 @@ impl Replica<'_> {
     }
 
     /// Returns whether `term` is the last one that it led.
-    pub const fn led(&self, term: Term) -> bool {
-        self.server.ghost.last_led_term == term
+    pub fn led(&self, term: Term) -> bool {
+        self.server.ghost.last_led_term() == term
     }
 
     /// Returns the last index that it has ever known to be committed, and still holds.
     fn committed_through(&self) -> Index {
         // A crash resets the commit index, but what was committed stays committed.
-        let ghost = self.server.ghost;
+        let ghost = &self.server.ghost;
         if ghost.overwritten.is_some() { self.server.commit_index } else { ghost.max_applied }
     }
 }
@@ -202,8 +202,8 @@ impl<'a> Moment<'a> {
     pub fn predecessor(&self, leader: &Replica<'_>) -> Option<&Replica<'a>> {
         let earlier_terms = 1..leader.server.current_term;
         (self.replicas.iter())
-            .filter(|other| earlier_terms.contains(&other.server.ghost.last_led_term))
-            .max_by_key(|other| other.server.ghost.last_led_term)
+            .filter(|other| earlier_terms.contains(&other.server.ghost.last_led_term()))
+            .max_by_key(|other| other.server.ghost.last_led_term())
     }
 
     /// Returns the write that was just overwritten on a server.

@@ -42,7 +42,7 @@ fn next_steps(world: &Cluster<Raft>) -> Vec<Offer> {
     };
 
     let crashed = servers(world).filter(|(node, _)| !is_up(world, *node));
-    let restart = match crashed.max_by_key(|(_, server)| server.ghost.last_led_term) {
+    let restart = match crashed.max_by_key(|(_, server)| server.ghost.last_led_term()) {
         Some((node, _)) => Offer::act(&faults::RESTART, ActionTarget::Node(node)),
         None => Offer::refuse(&faults::RESTART, "No server is down. Crash one first."),
     };

@@ -343,7 +343,7 @@ fn returned_leader<'a>(moment: &'a Moment<'a>) -> Option<&'a Replica<'a>> {
     })?;
 
     let replica = moment.replica(latest.node)?;
-    (replica.status == Status::Up && replica.server.ghost.last_led_term > 0).then_some(replica)
+    (replica.status == Status::Up && replica.server.ghost.last_led_term() > 0).then_some(replica)
 }
 
 /// Returns what has become of a former leader that restarted, unless a command is uncommitted.

@@ -98,7 +98,7 @@ fn describe_result(op: ClientOp, read: Option<u32>) -> String {
 /// was committed.
 pub(super) fn lost_entry(world: &Cluster<Raft>) -> Option<(EntryId, Term)> {
     let (_, leader) = leader(world)?;
-    let mut committed = servers(world).filter_map(|(_, server)| server.ghost.last_committed);
+    let mut committed = servers(world).filter_map(|(_, server)| server.ghost.commits().next());
     committed.find(|(id, term)| *term < leader.current_term && !leader.log.contains(*id))
 }
 

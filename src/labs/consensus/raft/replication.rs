@@ -341,7 +341,9 @@ impl Raft {
             return;
         }
 
-        server.ghost.last_committed = Some((id, server.current_term));
+        if let Some((_, last_committed)) = server.ghost.led_terms.last_mut() {
+            *last_committed = Some(id);
+        }
         self.commit_and_apply(server, index, step);
         self.finish_conf_change(server, step);
     }

@@ -130,16 +130,32 @@ pub struct PendingRead {
 
 /// A record of what a server has done, used for checking invariants. It is not part of the
 /// protocol: handlers never act on it, and it survives crashes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct GhostState {
-    /// The last term in which the server was leader.
-    pub last_led_term: Term,
-    /// The last entry it committed by counting replicas, and the term in which it did so.
-    pub last_committed: Option<(EntryId, Term)>,
+    /// Each term that the server led, oldest first, with the last entry that it committed then by
+    /// counting replicas. Old terms matter because a late vote can still elect a rival in them.
+    pub led_terms: Vec<(Term, Option<EntryId>)>,
     /// The highest index it has ever applied.
     pub max_applied: Index,
     /// An entry that it applied and later overwrote.
     pub overwritten: Option<EntryId>,
+}
+
+impl GhostState {
+    /// Returns the last term that the server led, or 0 if there is none.
+    pub fn last_led_term(&self) -> Term {
+        self.led_terms.last().map_or(0, |(term, _)| *term)
+    }
+
+    /// Returns whether the server led `term`.
+    pub fn has_led(&self, term: Term) -> bool {
+        self.led_terms.iter().any(|(led, _)| *led == term)
+    }
+
+    /// Iterates over the last entry that it committed in each term, newest first.
+    pub fn commits(&self) -> impl Iterator<Item = (EntryId, Term)> {
+        self.led_terms.iter().rev().filter_map(|&(term, id)| Some((id?, term)))
+    }
 }
 
 impl Votes {

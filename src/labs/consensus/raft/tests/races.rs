@@ -25,3 +25,23 @@ fn dead_joiner_does_not_block_later_changes() {
     let (_, leader) = leader(history.last()).unwrap();
     assert_eq!(leader.members.all().count(), 2);
 }
+
+#[test]
+fn late_second_winner_of_an_old_term_is_caught() {
+    let text = link(
+        "vote-once=off;do=0ms:cut:n3-n4,10ms:timeout:n3,11ms:timeout:n4,15ms:pause:n4,\
+         50ms:crash:n3,60ms:restart:n3,70ms:timeout:n3,200ms:resume:n4",
+    );
+
+    assert_eq!(violations(&text), ["election-safety"]);
+}
+
+#[test]
+fn late_winner_without_a_committed_entry_is_caught() {
+    let text = link(
+        "up-to-date=off;do=0ms:cut:n3-n4,10ms:timeout:n3,100ms:timeout:n4,101ms:timeout:n4,\
+         105ms:pause:n4,200ms:timeout:n3,400ms:resume:n4",
+    );
+
+    assert_eq!(violations(&text), ["leader-completeness"]);
+}
