@@ -13,7 +13,6 @@ use super::invariants::{
 use super::log::Command;
 use super::message::ClientOp;
 use super::outcome::{Blocked, DoubleVote, Election, Outcome, Progress, StaleRead, Standing};
-use super::queries::describe_write;
 use super::roster::{describe_command, format_key_value, node_name, server_names};
 use super::status::describe_status;
 
@@ -23,9 +22,11 @@ impl Outcome {
         let status = || Explanation::new(describe_status(world, downtime));
 
         match self {
-            Self::LostEntry { id, committed_in, leader, term } => {
-                let entry =
-                    describe_write(world, id).unwrap_or_else(|| format!("Entry {}", id.index));
+            Self::LostEntry { id, write, committed_in, leader, term } => {
+                let entry = write.map_or_else(
+                    || format!("Entry {}", id.index),
+                    |write| format_key_value(write.key, write.value),
+                );
                 let leader = node_name(leader);
                 Explanation::new(format!(
                     "{entry} was committed in term {committed_in} but is lost: {leader} won term \

@@ -1,12 +1,12 @@
 //! What is true of the cluster at one moment, apart from how it's drawn.
 
-use hb_sim::protocol::{Cluster, Event, NodeId, Status};
-use hb_sim::{History, Micros};
+use hb_sim::protocol::{Cluster, Event, EventKind, NodeId, Status};
+use hb_sim::{History, Micros, cast};
 
 use super::client::Operation;
 use super::invariants::{client_clocks_in_sync, missed_operation};
-use super::log::{Command, Entry, EntryId, Index, Term};
-use super::message::ClientOp;
+use super::log::{Command, Entry, EntryId, Index, Term, Write};
+use super::message::{ClientOp, Message};
 use super::overwrite::{self, Overwrite};
 use super::queries::{clients, find_server, servers};
 use super::quorum::Voters;
@@ -168,6 +168,22 @@ impl<'a> Moment<'a> {
         let leader = find_server(&before, commit.event.node)?;
         // A lone server appends an entry and commits it in one step.
         Some(leader.log.term_at(index).unwrap_or(leader.current_term))
+    }
+
+    /// Returns the write in an entry that was sent to a follower, even if no log still has it.
+    pub fn replicated_write(&self, id: EntryId) -> Option<Write> {
+        self.history.events_until(self.at).find_map(|event| {
+            let EventKind::Received(envelope) = &event.kind else { return None };
+            let Message::AppendEntries { prev, entries, .. } = &envelope.message else {
+                return None;
+            };
+
+            let offset = id.index.checked_sub(prev.index + 1)?;
+            match *entries.get(cast::<usize>(offset))? {
+                Entry { term, command: Command::Write(write) } if term == id.term => Some(write),
+                _ => None,
+            }
+        })
     }
 
     /// Returns the server with this ID.

@@ -4,7 +4,7 @@ use hb_sim::protocol::{Cluster, Event, EventKind, NodeId, Status};
 use hb_sim::{History, Micros};
 
 use super::invariants::{client_clocks_in_sync, missed_operation};
-use super::log::{Command, EntryId, Index, Term};
+use super::log::{Command, EntryId, Index, Term, Write};
 use super::message::ClientOp;
 use super::moment::{Moment, Replica};
 use super::queries::{clients, lost_entry};
@@ -16,7 +16,7 @@ use super::{Decision, Message, Raft, Role};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
     /// A leader lacks an entry that was committed in an earlier term.
-    LostEntry { id: EntryId, committed_in: Term, leader: NodeId, term: Term },
+    LostEntry { id: EntryId, write: Option<Write>, committed_in: Term, leader: NodeId, term: Term },
     /// A client's last result was out of date.
     StaleRead(StaleRead),
     /// Several servers lead the same term.
@@ -183,7 +183,8 @@ fn violation(moment: &Moment<'_>) -> Option<Outcome> {
     if let Some(leader) = moment.leader() {
         let term = leader.server.current_term;
         if let Some((id, committed_in)) = lost_entry(moment.world) {
-            return Some(Outcome::LostEntry { id, committed_in, leader: leader.node, term });
+            let write = moment.replicated_write(id);
+            return Some(Outcome::LostEntry { id, write, committed_in, leader: leader.node, term });
         }
 
         let winners = moment.leaders().filter(|other| other.server.current_term == term);

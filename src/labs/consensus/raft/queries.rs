@@ -1,7 +1,7 @@
 //! Queries of the cluster: its servers, its leader, and its clients' results.
 
 use super::client::Client;
-use super::log::{Command, EntryId, Term};
+use super::log::{EntryId, Term};
 use super::message::ClientOp;
 use super::roster::{format_key_value, key_name, node_name};
 use super::server::{Role, Server};
@@ -100,23 +100,6 @@ pub(super) fn lost_entry(world: &Cluster<Raft>) -> Option<(EntryId, Term)> {
     let (_, leader) = leader(world)?;
     let mut committed = servers(world).filter_map(|(_, server)| server.ghost.commits().next());
     committed.find(|(id, term)| *term < leader.current_term && !leader.log.contains(*id))
-}
-
-/// Describes the write in an entry, if a log or its client still has a record of it.
-pub(super) fn describe_write(world: &Cluster<Raft>, id: EntryId) -> Option<String> {
-    let mut logs = servers(world).map(|(_, server)| &server.log);
-    let entry = logs.find_map(|log| log.get(id.index).filter(|entry| entry.term == id.term));
-    if let Some(Command::Write(write)) = entry.map(|entry| entry.command) {
-        return Some(format_key_value(write.key, write.value));
-    }
-
-    let mut records = clients(world).flat_map(|(_, client)| client.operations.iter());
-    records.find_map(|operation| match operation.op {
-        ClientOp::Write(key, value) if operation.outcome?.index == id.index => {
-            Some(format_key_value(key, value))
-        }
-        _ => None,
-    })
 }
 
 /// Converts a clock reading to the time since the start of the run, as that clock measures it.

@@ -45,3 +45,13 @@ fn late_winner_without_a_committed_entry_is_caught() {
 
     assert_eq!(violations(&text), ["leader-completeness"]);
 }
+
+#[test]
+fn lost_write_is_not_confused_with_its_replacement() {
+    let text = link(
+        "up-to-date=off;do=0ms:cut:n3-n4,10ms:timeout:n3,100ms:write:n2,200ms:timeout:n4,\
+         201ms:timeout:n4,300ms:heal,400ms:write:n4",
+    );
+
+    assert!(explanation_of(&text).headline.starts_with("x = 101 was committed"));
+}
