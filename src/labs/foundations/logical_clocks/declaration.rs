@@ -9,6 +9,7 @@ use hb_sim::{
 
 /// The declaration of the logical clocks lab.
 pub static LAB: Lab = Lab {
+    version: 2,
     question: "If you can’t trust clocks, how do you tell which event came first?",
     parameters: params::PARAMETERS,
     actions: ACTIONS,
@@ -36,7 +37,7 @@ pub(super) fn process_count(config: &Config) -> usize {
 choices! {
     /// The numbers measured from a completed run.
     pub enum Metric {
-        /// Number of events. Everything a process does within one millisecond counts as one event.
+        /// Number of events. Messages on a process in one millisecond can share an event.
         Events = ("events", "Events"),
         /// Pairs of events in which one happened before the other.
         OrderedPairs = ("ordered-pairs", "Ordered pairs"),

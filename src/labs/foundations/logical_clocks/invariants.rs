@@ -75,14 +75,18 @@ impl IndexedEvent<'_> {
     }
 }
 
-/// Pairs every other event with the most recently timestamped one, which comes second.
+/// Pairs each event of this millisecond, which comes second, with every earlier one. An event
+/// that is still receiving messages is left out, because its causal past isn't complete.
 fn pairs_with_latest(world: &LogicalClocks) -> impl Iterator<Item = [IndexedEvent<'_>; 2]> {
-    world.last_changed().into_iter().flat_map(move |(index, event)| {
-        let latest = IndexedEvent { index, event };
-        let events = world.events().iter().enumerate();
-        events
-            .filter(move |(index, _)| *index != latest.index)
-            .map(move |(index, event)| [IndexedEvent { index, event }, latest])
+    let events = world.events().iter().enumerate();
+    let complete = events
+        .filter(|(index, _)| !world.awaits_message(*index))
+        .map(|(index, event)| IndexedEvent { index, event });
+
+    let current = complete.clone().rev().take_while(|latest| world.is_current(latest.event));
+    current.flat_map(move |latest| {
+        let earlier = complete.clone().take_while(move |other| other.index < latest.index);
+        earlier.map(move |other| [other, latest])
     })
 }
 

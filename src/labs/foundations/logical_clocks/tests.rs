@@ -377,3 +377,12 @@ fn identical_sends_of_one_event_are_described_once() {
     actions.retain(|action| action.starts_with("sends m2 to Server 2"));
     assert_eq!(actions, ["sends m2 to Server 2 (2 copies)"]);
 }
+
+#[test]
+fn merged_receives_are_judged_once_all_have_arrived() {
+    let text = "do=10ms:message:n1-n3:30ms,20ms:message:n2-n3:20ms";
+    assert!(violations(text).is_empty());
+
+    let with_bystander = format!("processes=4;{text},30ms:event:n4");
+    assert_eq!(violations(&with_bystander), ["smaller-stamp-means-before"]);
+}

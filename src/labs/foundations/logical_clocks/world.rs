@@ -175,6 +175,21 @@ impl LogicalClocks {
         Some((index, self.events.get(index)?))
     }
 
+    /// Returns whether another message is about to merge into an event and change its timestamps.
+    pub(super) fn awaits_message(&self, index: usize) -> bool {
+        let window = merge_window(self.queue.now());
+        let mut due = self.queue.iter().take_while(|(at, _)| merge_window(*at) == window);
+        due.any(|(_, scheduled)| match scheduled {
+            Scheduled::Deliver { to, .. } => self.open_receive(*to) == Some(index),
+            Scheduled::Generated { .. } => false,
+        })
+    }
+
+    /// Returns whether an event started in this millisecond.
+    pub(super) fn is_current(&self, event: &ProcessEvent) -> bool {
+        merge_window(event.at) == merge_window(self.queue.now())
+    }
+
     /// Formats the events as a ShiViz log.
     fn shiviz_log(&self) -> String {
         // ShiViz doesn't allow a space in a host's name.
@@ -227,11 +242,7 @@ impl LogicalClocks {
     fn receive(&mut self, to: usize, message: MessageId, source: Source) -> Option<Event> {
         let from = self.events.get(self.sender(message)?)?.process;
 
-        let open = self.open_event(to).filter(|index| {
-            self.events.get(*index).is_some_and(|process_event| {
-                process_event.sends.is_none() && !process_event.receives.is_empty()
-            })
-        });
+        let open = self.open_receive(to);
         let index = match open {
             Some(index) => index,
             None => self.start_event(to)?,
@@ -246,9 +257,14 @@ impl LogicalClocks {
     /// Returns the process's event that started in this millisecond, if any.
     fn open_event(&self, process: usize) -> Option<usize> {
         let index = (*self.latest_by_process.get(process)?)?;
-        let started_at = self.events.get(index)?.at;
-        let window = |at: Micros| at.0 / MERGE_WINDOW_MICROS;
-        (window(started_at) == window(self.queue.now())).then_some(index)
+        self.is_current(self.events.get(index)?).then_some(index)
+    }
+
+    /// Returns the event that a message to `process` would merge into now, if any.
+    fn open_receive(&self, process: usize) -> Option<usize> {
+        let index = self.open_event(process)?;
+        let event = self.events.get(index)?;
+        (event.sends.is_none() && !event.receives.is_empty()).then_some(index)
     }
 
     /// Starts an event and returns its index. It is timestamped when its first part is added.
@@ -305,6 +321,11 @@ impl LogicalClocks {
         self.last_changed_index = Some(index);
         Some(event)
     }
+}
+
+/// Returns the number of the merge window that contains `at`.
+const fn merge_window(at: Micros) -> u64 {
+    at.0 / MERGE_WINDOW_MICROS
 }
 
 impl World for LogicalClocks {
