@@ -121,10 +121,15 @@ fn comparison(world: &LogicalClocks, earlier: usize, later: usize) -> String {
         format!("{} ({more} > {fewer})", world.names()[process])
     };
 
+    let is_tiebreak = world.clock_kind() == ClockKind::Total
+        && events[earlier].timestamps.lamport == events[later].timestamps.lamport;
     let are_rivals = are_rivals(world, earlier, later);
     match Appearance::of(world, earlier, later) {
         Appearance::Incomparable if are_rivals => {
             "Each write saw an event that the other missed.".to_owned()
+        }
+        Appearance::Inverted if is_tiebreak => {
+            format!("The counters tie, so the ID puts {second} first.")
         }
         Appearance::Inverted if are_rivals => {
             format!(

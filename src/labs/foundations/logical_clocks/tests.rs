@@ -386,3 +386,9 @@ fn merged_receives_are_judged_once_all_have_arrived() {
     let with_bystander = format!("processes=4;{text},30ms:event:n4");
     assert_eq!(violations(&with_bystander), ["smaller-stamp-means-before"]);
 }
+
+#[test]
+fn a_tiebreak_is_not_blamed_on_a_clock_that_is_behind() {
+    let text = "processes=2;clock=lamport-process;event=a;do=10ms:event:n2,20ms:event:n1;at=end";
+    assert!(explanation_of(text).callout.unwrap().contains("counters tie"));
+}
