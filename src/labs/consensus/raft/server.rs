@@ -346,7 +346,12 @@ impl Server {
     }
 
     /// Installs a snapshot from the leader (§7). Returns `true` if any entries remain after it.
-    pub fn install_snapshot(&mut self, snapshot: Snapshot) -> bool {
+    pub fn install_snapshot(&mut self, mut snapshot: Snapshot) -> bool {
+        // The initial configuration isn't in the log, so a snapshot that a spare took can lack it.
+        if snapshot.members.all().is_empty() {
+            snapshot.members = self.snapshot.members;
+        }
+
         self.snapshot = snapshot;
         self.log.compact(snapshot.last);
         self.state_machine = snapshot.machine;

@@ -55,3 +55,14 @@ fn lost_write_is_not_confused_with_its_replacement() {
 
     assert!(explanation_of(&text).headline.starts_with("x = 101 was committed"));
 }
+
+#[test]
+fn former_spares_snapshot_keeps_the_initial_members() {
+    let text = link(
+        "spares=1;snapshot=3;do=0ms:crash:n5,10ms:timeout:n3,100ms:write:n1,\
+         182ms:members:n3:1234,185ms:write:n1,300ms:transfer:n3:4,400ms:restart:n5,\
+         465ms:timeout:n5",
+    );
+
+    assert_transcript(&text, &["S3 receives snapshot up to 3", "S3 starts an election"]);
+}
