@@ -61,7 +61,8 @@ impl Raft {
             if *pending == Some(serial) {
                 return Decision::AlreadyAppended;
             }
-            *pending = Some(serial);
+            // A late copy of an old write must not displace the one that the client waits for.
+            *pending = Some(serial).max(*pending);
         }
 
         let command = Command::Write(write);

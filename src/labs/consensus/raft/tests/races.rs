@@ -66,3 +66,11 @@ fn former_spares_snapshot_keeps_the_initial_members() {
 
     assert_transcript(&text, &["S3 receives snapshot up to 3", "S3 starts an election"]);
 }
+
+#[test]
+fn late_write_does_not_cancel_the_next_ack() {
+    let text =
+        link("sessions=off;do=10ms:timeout:n3,100ms:write:n1,101ms:delay:m17:505ms,600ms:write:n1");
+
+    assert_transcript(&text, &["x = 2 is acknowledged after 40 ms"]);
+}
