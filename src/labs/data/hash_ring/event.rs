@@ -106,4 +106,6 @@ pub enum Rejection {
     SameWeight,
     /// The node is down, so it can't take more keys.
     CannotGrow,
+    /// Some of the node's keys would go only to nodes that are down.
+    CannotHandOff,
 }

@@ -195,6 +195,15 @@ fn arc_lengths(ring: &Ring) -> BTreeMap<u16, u128> {
     ids.zip(ring.arcs(NodeFilter::Up)).collect()
 }
 
+/// Returns whether every replica of a hash is down.
+pub(super) fn is_lost(ring: &Ring, hash: u64, replicas: usize) -> bool {
+    let Some(owner) = ring.owner(hash, NodeFilter::Up) else { return true };
+
+    // Most hashes have a live first replica, which is much cheaper to find than all of them.
+    ring.owner(hash, NodeFilter::All) != Some(owner)
+        && !ring.owners(hash, replicas, NodeFilter::All).contains(&owner)
+}
+
 /// Returns the share of sampled keys with no live replica. A key's replicas are the first
 /// `replicas` distinct nodes clockwise on the ring.
 pub fn unavailable_share(ring: &Ring, keys: u32, replicas: usize) -> Share {

@@ -15,6 +15,8 @@ const WEIGHTS: [(u32, &str); 4] = [
     (0, "Drain its keys"),
 ];
 
+const HANDOFF_BLOCKED: &str = "A server that would take its keys is down.";
+
 /// Returns the offers for a selection.
 pub(super) fn offers(world: &HashRing, selection: ActionTarget) -> Vec<Offer> {
     if selection == ActionTarget::World {
@@ -22,10 +24,20 @@ pub(super) fn offers(world: &HashRing, selection: ActionTarget) -> Vec<Offer> {
     }
     let Some(server) = world.node(selection.node()) else { return Vec::new() };
 
-    let mut offers = Vec::from([FAIL, RECOVER, REMOVE].map(|kind| Offer::act(&kind, selection)));
+    let reweight = |kind, weight| {
+        if world.is_handoff_blocked(server, weight) {
+            Offer::refuse(kind, HANDOFF_BLOCKED)
+        } else {
+            Offer::act(kind, selection)
+        }
+    };
+
+    let mut offers = Vec::from([FAIL, RECOVER].map(|kind| Offer::act(&kind, selection)));
+    offers.push(reweight(&REMOVE, 0));
+
     let is_allowed = |weight| weight < server.weight || (server.up && weight > server.weight);
     for (weight, label) in WEIGHTS.into_iter().filter(|(weight, _)| is_allowed(*weight)) {
-        offers.push(Offer::act(&RESIZE, selection).with_amount(weight.into()).labeled(label));
+        offers.push(reweight(&RESIZE, weight).with_amount(weight.into()).labeled(label));
     }
     offers
 }

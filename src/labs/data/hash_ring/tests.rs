@@ -261,3 +261,15 @@ fn a_server_that_is_down_takes_no_replicas() {
     let link = "nodes=4;vnodes=1;replicas=2;do=1s:fail:n1,2s:fail:n2,3s:weigh:n1:400%";
     assert!(violations(link).is_empty());
 }
+
+#[test]
+fn the_last_live_replica_is_not_handed_to_a_server_that_is_down() {
+    for action in ["weigh:n3:0%", "remove:n3"] {
+        let link = format!("nodes=4;vnodes=1;replicas=2;do=1s:fail:n1,2s:fail:n2,3s:{action}");
+        assert!(violations(&link).is_empty(), "{link}");
+        assert!(simulate(&link).transcript().contains("can’t hand its keys"), "{link}");
+    }
+
+    // D's keys go to B, so A's failure isn't in the way.
+    assert_eq!(metric("nodes=4;vnodes=1;replicas=1;do=1s:fail:n1,2s:remove:n4", Metric::Nodes), 3);
+}

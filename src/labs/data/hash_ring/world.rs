@@ -128,7 +128,34 @@ impl HashRing {
         self.change(id, EventKind::Joined { weight }, |ring| ring.add(node))
     }
 
-    fn leave(&mut self, id: u16) -> Event {
+    /// Returns whether shrinking a server to `weight` would pass some keys' last live replica to a
+    /// server that is down, and so can't receive it.
+    pub(super) fn is_handoff_blocked(&self, node: Node, weight: u32) -> bool {
+        let replicas = self.params.replicas;
+        let before = self.ring();
+        let is_shrinking = node.up && weight < node.weight;
+        if self.params.scheme != Scheme::Ring || !is_shrinking || self.failed_owners() < replicas {
+            return false;
+        }
+
+        let mut after = before.clone();
+        after.add(Node { weight, ..node });
+        before.points().any(|(hash, _)| {
+            movement::is_lost(&after, hash, replicas) && !movement::is_lost(before, hash, replicas)
+        })
+    }
+
+    /// Returns the number of servers that are down and have points on the ring.
+    pub(super) fn failed_owners(&self) -> usize {
+        self.ring().nodes().iter().filter(|node| !node.up && node.weight > 0).count()
+    }
+
+    fn leave(&mut self, node: Node) -> Event {
+        let id = node.id;
+        if self.is_handoff_blocked(node, 0) {
+            return self.reject(id, Rejection::CannotHandOff);
+        }
+
         self.change(id, EventKind::Left, |ring| {
             ring.remove(id);
         })
@@ -165,6 +192,9 @@ impl HashRing {
         // Its new points would take replicas from live servers without receiving their data.
         if !node.up && weight > node.weight {
             return self.reject(node.id, Rejection::CannotGrow);
+        }
+        if self.is_handoff_blocked(node, weight) {
+            return self.reject(node.id, Rejection::CannotHandOff);
         }
 
         let kind = EventKind::Reweighted { from: node.weight, to: weight };
@@ -203,10 +233,7 @@ impl HashRing {
 
     /// Returns whether a hash has no live replica. Only the plain ring has replicas.
     pub fn is_lost(&self, hash: u64) -> bool {
-        let is_lost_on = |ring: &Ring| {
-            let replicas = ring.owners(hash, self.params.replicas, NodeFilter::All);
-            ring.owner(hash, NodeFilter::Up).is_none_or(|owner| !replicas.contains(&owner))
-        };
+        let is_lost_on = |ring: &Ring| movement::is_lost(ring, hash, self.params.replicas);
         self.params.scheme == Scheme::Ring && self.replica_rings().any(is_lost_on)
     }
 
@@ -337,7 +364,7 @@ impl World for HashRing {
         let event = match (action.kind, self.node(id)) {
             (ADD_ACTION, _) => self.join(amount),
             (_, None) => self.reject(id, Rejection::Absent),
-            (REMOVE_ACTION, Some(_)) => self.leave(id),
+            (REMOVE_ACTION, Some(node)) => self.leave(node),
             (FAIL_ACTION, Some(node)) => self.fail(node),
             (RECOVER_ACTION, Some(node)) => self.recover(node),
             (RESIZE_ACTION, Some(node)) => self.set_weight(node, amount),
@@ -354,7 +381,8 @@ impl World for HashRing {
             (ADD_ACTION, _) => self.next_free_id().is_some(),
             (FAIL_ACTION, Some(node)) => node.up,
             (RECOVER_ACTION, Some(node)) => !node.up,
-            (REMOVE_ACTION | RESIZE_ACTION, Some(_)) => true,
+            (REMOVE_ACTION, Some(node)) => !self.is_handoff_blocked(node, 0),
+            (RESIZE_ACTION, Some(_)) => true,
             _ => false,
         }
     }
