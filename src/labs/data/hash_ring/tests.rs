@@ -273,3 +273,10 @@ fn the_last_live_replica_is_not_handed_to_a_server_that_is_down() {
     // D's keys go to B, so A's failure isn't in the way.
     assert_eq!(metric("nodes=4;vnodes=1;replicas=1;do=1s:fail:n1,2s:remove:n4", Metric::Nodes), 3);
 }
+
+#[test]
+fn a_new_server_does_not_recover_the_keys_of_a_removed_one() {
+    let link = "nodes=200;vnodes=1;replicas=1;\
+                do=1s:fail:n7,2s:remove:n7,3s:add:100%,4s:fail:n7,5s:recover:n7";
+    assert!(metric(link, Metric::UnavailablePermille) > 0);
+}

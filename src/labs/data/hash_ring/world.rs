@@ -115,7 +115,13 @@ impl HashRing {
         if self.highest_id < self.max_id {
             return Some(self.highest_id + 1);
         }
-        (1..=self.max_id).find(|id| self.node(*id).is_none())
+
+        // A new server must not be mistaken for a removed one that stranded keys still wait for.
+        let is_awaited = |id: u16| {
+            let mut nodes = self.stranded.iter().flat_map(|ring| ring.nodes());
+            nodes.any(|node| node.id == id && !node.up)
+        };
+        (1..=self.max_id).find(|id| self.node(*id).is_none() && !is_awaited(*id))
     }
 
     fn join(&mut self, weight: u32) -> Event {
