@@ -25,7 +25,7 @@ pub(super) const ALL: &[Property<HashRing>] = &[
              ring; every scheme needs at least one serving server.",
         )
         .check(has_live_replica)
-        .tested_when(has_failed_replica, "No server has failed on a ring with replicas."),
+        .tested_when(has_failed_replica, "No server that holds a ring’s replicas has failed."),
     Property::new("within-bound", "No server exceeds its load bound")
         .description(
             "No server holds more than (1 + ε) times its fair share of keys, rounded up. Only the \
@@ -41,7 +41,7 @@ fn has_moved_keys(world: &HashRing) -> bool {
 }
 
 fn has_failed_replica(world: &HashRing) -> bool {
-    world.params().scheme == Scheme::Ring && world.ring().nodes().iter().any(|node| !node.up)
+    world.params().scheme == Scheme::Ring && world.failed_owners() > 0
 }
 
 fn minimal_movement(world: &HashRing) -> Result<(), Violation> {

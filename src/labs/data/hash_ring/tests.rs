@@ -280,3 +280,9 @@ fn a_new_server_does_not_recover_the_keys_of_a_removed_one() {
                 do=1s:fail:n7,2s:remove:n7,3s:add:100%,4s:fail:n7,5s:recover:n7";
     assert!(metric(link, Metric::UnavailablePermille) > 0);
 }
+
+#[test]
+fn failing_a_drained_server_does_not_test_the_replicas() {
+    let link = "replicas=1;do=1s:weigh:n1:0%,2s:fail:n1";
+    assert_eq!(invariant_status(link, invariants::LIVE_REPLICA), InvariantStatus::NotTested);
+}
