@@ -47,7 +47,7 @@ choices! {
         LargestSharePermille = ("largest-share-permille", "Largest share (‰)"),
         /// Standard deviation of keys per node divided by the mean, over the first 10,000 keys.
         VariationPermille = ("variation-permille", "Variation (‰)"),
-        /// Share of the first 10,000 keys whose replicas are all on failed nodes. Ring only.
+        /// Estimated share of keys whose replicas are all on failed nodes. Ring only.
         UnavailablePermille = ("unavailable-permille", "Unavailable keys (‰)"),
         /// The busiest node’s share of requests. The part beyond the first 10,000 keys is
         /// estimated.

@@ -9,7 +9,7 @@ use super::movement::SAMPLE_SIZE;
 use super::names::server_name;
 use super::outcome::{Outcome, compared_schemes, moved};
 use super::share::percent;
-use super::{EventKind, HashRing, Params, Share, format_thousands};
+use super::{EventKind, HashRing, Share, format_thousands};
 
 const NO_SERVERS: &str = "No server is left to own the keys.";
 
@@ -97,10 +97,7 @@ fn summarize_change(world: &HashRing) -> Option<String> {
     let is_repeat_failure =
         event.kind == EventKind::Failed && before.nodes().iter().any(|node| !node.up);
     if is_repeat_failure && selected == Scheme::Ring {
-        return Some(format!(
-            "{opening} too, but {} is lost: {share} move on the ring.",
-            verified_keys_phrase(world.params(), ring)
-        ));
+        return Some(format!("{opening} too, but no key is lost: {share} move on the ring."));
     }
 
     Some(format!(
@@ -109,16 +106,6 @@ fn summarize_change(world: &HashRing) -> Option<String> {
         moved_under(baseline),
         scheme_phrase(baseline, ring)
     ))
-}
-
-/// Names the keys known not to be lost. Only a sample is checked, so the claim extends to all keys
-/// only while fewer nodes are down than there are replicas.
-fn verified_keys_phrase(params: &Params, ring: &Ring) -> String {
-    let down = ring.nodes().iter().filter(|node| !node.up).count();
-    if params.keys <= SAMPLE_SIZE || down < params.replicas {
-        return "no key".to_owned();
-    }
-    format!("none of the first {} keys", format_thousands(SAMPLE_SIZE.into()))
 }
 
 /// Returns a phrase naming the scheme, such as "on the ring".
@@ -262,11 +249,13 @@ mod tests {
     }
 
     #[test]
-    fn unsampled_keys_reported_safe_only_when_guaranteed() {
-        let summary_with =
-            |overrides| summary_for(&format!("scenario=two-fail;keys=20000;{overrides}")).unwrap();
-        assert!(summary_with("vnodes=1").contains("none of the first 10,000 keys is lost"));
-        assert!(summary_with("replicas=3").contains("no key is lost"));
+    fn a_loss_beyond_the_sample_is_reported() {
+        let summary_with = |keys| {
+            let ring = "nodes=200;vnodes=100;replicas=2";
+            summary_for(&format!("{ring};keys={keys};do=1s:fail:n1,2s:fail:n2")).unwrap()
+        };
+        assert!(summary_with(10_000).contains("no key is lost"));
+        assert!(summary_with(1_000_000).contains("have no live replica"));
     }
 
     #[test]

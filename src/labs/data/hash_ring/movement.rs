@@ -215,9 +215,21 @@ pub fn unavailable_share(ring: &Ring, keys: u32, replicas: usize) -> Share {
         return Share::NONE;
     }
 
-    let keys = keys.min(SAMPLE_SIZE);
-    let lost = ring.unavailable_keys(keys, replicas);
-    Share::from_ratio(lost as u128, u128::from(keys))
+    let sampled = keys.min(SAMPLE_SIZE);
+    match ring.unavailable_keys(sampled, replicas) {
+        0 => unsampled_loss(ring, keys, replicas),
+        lost => Share::from_ratio(lost as u128, sampled.into()),
+    }
+}
+
+/// Estimates a loss too small to show in the sample, by extending the sample to the first lost key.
+pub(super) fn unsampled_loss(ring: &Ring, keys: u32, replicas: usize) -> Share {
+    if keys <= SAMPLE_SIZE || !ring.points().any(|(hash, _)| is_lost(ring, hash, replicas)) {
+        return Share::NONE;
+    }
+
+    let first = (SAMPLE_SIZE..keys).find(|&key| is_lost(ring, ring.hash(key.into()), replicas));
+    first.map_or(Share::NONE, |key| Share::from_ratio(1, u128::from(key) + 1))
 }
 
 /// A node that holds more keys than bounded loads would allow.

@@ -261,7 +261,11 @@ impl HashRing {
 
         let keys = u64::from(self.params.keys.min(SAMPLE_SIZE));
         let lost = (0..keys).filter(|key| self.is_lost(self.ring().hash(*key)));
-        Share::from_ratio(lost.count() as u128, keys.into())
+        let sampled = Share::from_ratio(lost.count() as u128, keys.into());
+
+        let unsampled =
+            |ring| movement::unsampled_loss(ring, self.params.keys, self.params.replicas);
+        self.replica_rings().map(unsampled).fold(sampled, Share::max)
     }
 
     fn make_event(&self, node: u16, kind: EventKind, effect: Option<Effect>) -> Event {
