@@ -1,5 +1,6 @@
 //! Clock adjustments during a run: NTP corrections and manual jumps.
 
+use super::entry::ClockKind;
 use super::event::{Correction, Event, NtpResponse};
 use super::machine::NtpRequest;
 use super::params::{Direction, NTP_PROCESSING_TIME};
@@ -64,6 +65,7 @@ impl ClockSkew {
             bound: machine.bound,
         };
         self.reschedule_commits(number);
+        self.watch_bound(number);
         Some(Event::NtpResponded(response))
     }
 
@@ -78,7 +80,26 @@ impl ClockSkew {
 
         let clock = machine.clock;
         self.reschedule_commits(number);
+        self.watch_bound(number);
         Some(Event::Jumped { machine: number, by, from, clock })
+    }
+
+    /// Schedules an event for when a clock will drift outside its TrueTime bound, because
+    /// invariants are checked only after events.
+    pub(super) fn watch_bound(&mut self, number: u8) {
+        let now = self.now();
+        let machine = self.machines.iter_mut().find(|machine| machine.number == number);
+        let Some(machine) = machine.filter(|_| self.params.order == ClockKind::TrueTime) else {
+            return;
+        };
+
+        if let Some(at) = machine.leaves_bound_at.filter(|&at| at > now) {
+            self.queue.cancel(at);
+        }
+
+        let schedule =
+            |at| self.queue.schedule_background(at, Scheduled::LeaveBound { machine: number });
+        machine.leaves_bound_at = machine.next_bound_exit(now).map(schedule);
     }
 
     /// Reschedules the entries in commit wait after a clock adjustment.

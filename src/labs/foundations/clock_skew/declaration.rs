@@ -9,7 +9,7 @@ use hb_sim::{
 /// The declaration of the clock skew lab.
 pub static LAB: Lab = Lab {
     question: "Can a later write lose just because another server’s clock is fast?",
-    version: 2,
+    version: 3,
     parameters: params::PARAMETERS,
     slowdown: 30,
     key_parameters: &[params::OFFSET.id()],

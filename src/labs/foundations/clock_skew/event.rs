@@ -29,6 +29,11 @@ pub enum Event {
     },
     /// A response arrived from the time server.
     NtpResponded(NtpResponse),
+    /// A clock drifted until its TrueTime interval no longer contained true time.
+    LeftBound {
+        /// The machine number.
+        machine: u8,
+    },
     /// The user made a clock jump.
     Jumped {
         /// The machine number.

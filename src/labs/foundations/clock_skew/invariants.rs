@@ -2,12 +2,11 @@
 
 use super::entry::{ClockKind, LogEntry};
 use super::event::{Correction, Event};
-use super::machine::Machine;
 use super::names::server;
 use super::outcome::NEGLIGIBLE_ERROR;
 use super::world::ClockSkew;
 use hb_sim::{Property, Violation, violated};
-use hb_theory::clocks::{ErrorBound, Reading};
+use hb_theory::clocks::ErrorBound;
 use hb_theory::time::span;
 
 /// The ID of the invariant that the log lists causes first.
@@ -127,10 +126,8 @@ fn ntp_within_bound(world: &ClockSkew) -> Result<(), Violation> {
 
 fn interval_contains_true_time(world: &ClockSkew) -> Result<(), Violation> {
     let now = world.now();
-    let true_time = Reading::perfect(now);
-    let interval = |machine: &Machine| machine.bound.interval(&machine.clock, now);
     let mut machines = world.machines().iter();
-    let Some(machine) = machines.find(|machine| !interval(machine).contains(true_time)) else {
+    let Some(machine) = machines.find(|machine| !machine.is_within_bound(now)) else {
         return Ok(());
     };
 

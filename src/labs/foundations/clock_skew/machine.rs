@@ -13,6 +13,8 @@ const STREAMS_PER_PURPOSE: u64 = 16;
 const NETWORK_STREAMS: u64 = 1;
 /// The purpose of the random streams that set the latency of NTP messages.
 const NTP_STREAMS: u64 = 2;
+/// How far ahead to look for a clock leaving its bound.
+const DRIFT_HORIZON: Micros = Micros::from_secs(24 * 60 * 60);
 
 /// A machine holding one replica of the register.
 #[derive(Clone, Debug)]
@@ -31,6 +33,8 @@ pub struct Machine {
     pub ntp_request: Option<NtpRequest>,
     /// The net clock jump since the last NTP correction, in microseconds.
     pub jump_since_sync: i64,
+    /// When the clock is scheduled to drift outside its bound.
+    pub(super) leaves_bound_at: Option<Micros>,
     lamport: Lamport,
     hybrid: Hybrid,
     vector: VectorClock,
@@ -78,6 +82,7 @@ impl Machine {
             pending: Vec::new(),
             ntp_request: None,
             jump_since_sync: 0,
+            leaves_bound_at: None,
             lamport: Lamport::default(),
             hybrid: Hybrid::default(),
             vector: VectorClock::default(),
@@ -89,6 +94,32 @@ impl Machine {
     /// Returns the register's value, or 0 before the first write.
     pub fn value(&self) -> u32 {
         self.register.as_ref().map_or(0, |write| write.operation.value())
+    }
+
+    /// Returns whether the TrueTime interval contains true time.
+    pub(super) fn is_within_bound(&self, at: Micros) -> bool {
+        self.bound.interval(&self.clock, at).contains(Reading::perfect(at))
+    }
+
+    /// Returns when the clock will leave its bound, if it's within it now and isn't adjusted.
+    pub(super) fn next_bound_exit(&self, now: Micros) -> Option<Micros> {
+        if !self.is_within_bound(now) {
+            return None;
+        }
+
+        // The error and the bound are linear on each side of the end of a slew.
+        let mut ends = self.clock.corrected_at().into_iter().chain([now.plus(DRIFT_HORIZON)]);
+        let mut outside = ends.find(|&at| at > now && !self.is_within_bound(at))?;
+        let mut inside = now;
+        while inside.next() < outside {
+            let middle = Micros(inside.0.midpoint(outside.0));
+            if self.is_within_bound(middle) {
+                inside = middle;
+            } else {
+                outside = middle;
+            }
+        }
+        Some(outside)
     }
 
     /// Timestamps an event with every clock. For a receive event, `message` is the write received.

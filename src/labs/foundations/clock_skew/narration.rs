@@ -38,6 +38,9 @@ impl Event {
                     clock_time(from.plus(*by))
                 )
             }
+            Self::LeftBound { machine } => {
+                format!("{}'s clock drifts outside its error bound", server(*machine))
+            }
             Self::UnknownMachine { machine } => {
                 format!("nothing happens: server number {machine} does not exist")
             }

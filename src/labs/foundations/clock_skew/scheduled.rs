@@ -40,6 +40,11 @@ pub enum Scheduled {
         /// The machine number.
         machine: u8,
     },
+    /// A clock that nothing adjusts in the meantime leaves its error bound.
+    LeaveBound {
+        /// The machine number.
+        machine: u8,
+    },
     /// The time server's response arrives.
     NtpResponse {
         /// The machine number.

@@ -236,3 +236,19 @@ fn the_event_log_says_when_timestamps_tie() {
     assert!(!tied.contains("a higher timestamp"));
     assert!(!log_with(ClockKind::Wall).contains("wins the tie"));
 }
+
+fn simulate_link(link: &str) -> History<ClockSkew> {
+    History::simulate(&hb_sim::link::decode_strict(&LAB, link).unwrap())
+}
+
+#[test]
+fn a_clock_that_leaves_its_bound_between_other_events_is_caught() {
+    for rest in ["delay=100us;asymmetry=90%;do=0ms:sync:n2", "do=10s:jump:n2:-4ms"] {
+        let with_drift = |ppm| {
+            let link = format!("order=truetime;offset=1ms;drift={ppm}ppm;{rest}");
+            violations(&simulate_link(&link))
+        };
+        assert_eq!(with_drift(500), ["interval-holds-truth"], "{rest}");
+        assert_eq!(with_drift(200), [""; 0], "{rest}");
+    }
+}

@@ -89,6 +89,7 @@ impl ClockSkew {
                 self.queue.schedule_background(next_poll, scheduled.clone());
                 self.send_ntp_request(*machine, EventClass::Background)
             }
+            Scheduled::LeaveBound { machine } => Some(Event::LeftBound { machine: *machine }),
             Scheduled::NtpResponse { machine } => self.handle_ntp_response(*machine),
         }
     }
@@ -245,7 +246,7 @@ impl World for ClockSkew {
         };
 
         let machines = (1..=count).map(|number| Machine::new(number, config, seed)).collect();
-        Self {
+        let mut world = Self {
             params,
             queue,
             machines,
@@ -255,7 +256,12 @@ impl World for ClockSkew {
             action_rng: Random::stream(seed, ACTION_STREAM),
             last_event: None,
             min_duration,
+        };
+
+        for number in 1..=count {
+            world.watch_bound(number);
         }
+        world
     }
 
     fn queue(&self) -> &Queue<Scheduled> {
