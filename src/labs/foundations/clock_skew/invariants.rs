@@ -131,7 +131,9 @@ fn interval_contains_true_time(world: &ClockSkew) -> Result<(), Violation> {
         return Ok(());
     };
 
-    let reason = if machine.jump_since_sync == 0 {
+    // A jump in the other direction only made the error smaller.
+    let is_jump_harmless = machine.jump_since_sync.signum() != machine.clock.error(now).signum();
+    let reason = if is_jump_harmless {
         format!(
             "its clock drifts faster than the assumed {} ppm, or was set while a response was in \
              flight",

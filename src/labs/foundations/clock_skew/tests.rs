@@ -252,3 +252,9 @@ fn a_clock_that_leaves_its_bound_between_other_events_is_caught() {
         assert_eq!(with_drift(200), [""; 0], "{rest}");
     }
 }
+
+#[test]
+fn a_jump_toward_true_time_is_not_blamed_for_a_broken_bound() {
+    let link = "order=truetime;offset=1ms;drift=500ppm;do=1ms:jump:n2:-1ms,10s:write:n1";
+    assert!(simulate_link(link).transcript().contains("its clock drifts faster"));
+}
