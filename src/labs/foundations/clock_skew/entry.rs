@@ -188,6 +188,13 @@ impl LogEntry {
         self.precedes(other) && self.vector.before(&other.vector)
     }
 
+    /// Picks the earlier write to compare this one with: the one with the highest timestamp, from
+    /// among those that make it a lost update if there are any.
+    pub(super) fn rival<'a>(&self, writes: impl Iterator<Item = &'a Self>) -> Option<&'a Self> {
+        let earlier = writes.filter(|write| write.id < self.id);
+        earlier.max_by_key(|write| (write.precedes(self) && write.key() > self.key(), write.key()))
+    }
+
     /// Returns how far ahead the machine's clock was when the entry started, in microseconds.
     pub fn clock_error(&self) -> i64 {
         self.timestamps.wall.since(Reading::perfect(self.started_at))

@@ -86,7 +86,10 @@ impl Moment {
         let started = writes.partition_point(|write| write.started_at <= now);
         let later_index = started.max(2) - 1;
         let later = writes.get(later_index).copied();
-        let earlier = writes.iter().take(later_index).max_by_key(|write| write.key()).copied();
+        let earlier = match later {
+            Some(later) => later.rival(writes.iter().copied()),
+            None => writes.first().copied(),
+        };
         let committed = writes.iter().filter(|write| write.committed_at <= now);
         let stored = committed.max_by_key(|write| write.key()).map(|write| **write);
 

@@ -22,7 +22,7 @@ pub(super) enum Outcome {
     Compared(Box<Comparison>),
 }
 
-/// The latest write, and the one before it that has the highest timestamp.
+/// The latest write, and its [rival](LogEntry::rival).
 #[derive(Debug)]
 pub(super) struct Comparison {
     pub earlier: LogEntry,
@@ -76,7 +76,7 @@ impl Outcome {
         let Some(later) = writes.clone().max_by_key(|write| write.id) else {
             return Self::NoWrites;
         };
-        let earlier = writes.filter(|write| write.id < later.id).max_by_key(|write| write.key());
+        let earlier = later.rival(writes);
         if let Some(write) =
             earlier.into_iter().chain([later]).find(|write| write.committed_at > at)
         {

@@ -258,3 +258,12 @@ fn a_jump_toward_true_time_is_not_blamed_for_a_broken_bound() {
     let link = "order=truetime;offset=1ms;drift=500ppm;do=1ms:jump:n2:-1ms,10s:write:n1";
     assert!(simulate_link(link).transcript().contains("its clock drifts faster"));
 }
+
+#[test]
+fn a_concurrent_write_does_not_excuse_a_lost_update() {
+    let history = simulate_link(
+        "order=truetime;do=0ms:write:n2,150ms:write:n2,155ms:jump:n1:-500ms,160ms:write:n1",
+    );
+    let headline = ClockSkew::explain(&history, history.end()).unwrap().headline;
+    assert!(headline.starts_with("$30 came last but is lost"), "{headline}");
+}

@@ -49,6 +49,7 @@ impl Painter<'_> {
         let lane = self.moment.lane(side);
         let Some(write) = lane.write else { return };
         let price = price(write.operation.value());
+        let is_stored = self.moment.stored.is_some_and(|stored| stored.id == write.id);
         let key = side.key("outcome");
         let anchor = Point::new(self.layout.column(side), self.layout.panel_row(2).y);
         let result = |text, tone| Pill::new(text, anchor, tone).filled();
@@ -64,7 +65,7 @@ impl Painter<'_> {
             (Side::Later, Some(Verdict::Overlapped)) => self.scene.add(key, note("discarded")),
             // The database already shows what became of the earlier write.
             (Side::Earlier, Some(_)) if self.layout.canvas == Canvas::Narrow => {}
-            (Side::Earlier, Some(Verdict::Wins)) => self.scene.add(key, note("replaced")),
+            (Side::Earlier, Some(_)) if !is_stored => self.scene.add(key, note("replaced")),
             (Side::Earlier, Some(_)) => self.scene.add(key, note("kept")),
             (_, None) if self.moment.committed(lane).is_none() => {
                 self.scene.add(key, note("pending"));
