@@ -94,7 +94,11 @@ impl Limiter {
                 *level = level.saturating_sub(drained);
 
                 let capacity = self.config.burst.map_or(limit, u64::from);
-                if level.div_ceil(window) >= capacity {
+
+                // Times are rounded, so a client at exactly the limit can be under a microsecond
+                // early. Only a bucket of one has no room to absorb that.
+                let tolerance = if capacity == 1 { limit.min(window) - 1 } else { 0 };
+                if level.saturating_sub(tolerance).div_ceil(window) >= capacity {
                     return None;
                 }
 

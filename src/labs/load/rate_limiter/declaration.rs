@@ -7,7 +7,7 @@ use hb_service_lab as service;
 
 /// The lab that gives the same traffic to five rate limiting algorithms.
 pub static LAB: Lab = Lab {
-    version: 2,
+    version: 3,
     question: "The limit is 5 requests per second. How did 10 get through?",
     parameters: params::PARAMETERS,
     slowdown: 2,

@@ -87,3 +87,11 @@ fn a_reset_is_blamed_only_for_the_requests_over_the_limit() {
     let callout = explanation_of("scenario=small-burst;start=900ms;at=end").callout;
     assert_eq!(callout.unwrap(), "The count reset at 1 s, so 3 extra got through.");
 }
+
+#[test]
+fn a_bucket_of_one_allows_a_steady_client_at_its_limit() {
+    let results = results("traffic=steady;rate=30;limit=30;bucket=1");
+    for algorithm in [Algorithm::TokenBucket, Algorithm::LeakyBucket] {
+        assert_eq!(results[algorithm as usize], (90, 30));
+    }
+}
