@@ -115,7 +115,17 @@ fn no_string_has_a_chapter_number() {
 }
 
 /// The files that every lab has.
-pub const LAB_FILES: [&str; 9] = ["declaration.rs", "params.rs", "outcome.rs", "explanation.rs", "invariants.rs", "scene/mod.rs", "views.rs", "tests.rs", "random_tests.rs"];
+pub const LAB_FILES: [&str; 9] = [
+    "declaration.rs",
+    "params.rs",
+    "outcome.rs",
+    "explanation.rs",
+    "invariants.rs",
+    "scene/mod.rs",
+    "views.rs",
+    "tests.rs",
+    "random_tests.rs",
+];
 /// Other names for `moment.rs`, `outcome.rs`, and `metrics.rs`.
 const SYNONYMS: [&str; 5] = ["story.rs", "state.rs", "scene/moment.rs", "report.rs", "summary.rs"];
 
@@ -127,8 +137,8 @@ fn every_lab_has_the_standard_layout() {
             assert!(dir.join(file).exists(), "{} has no {file}; see docs/adding-a-lab.md", lab.id);
         }
         for (path, text) in sources(&dir) {
- let is_synonym = SYNONYMS.iter().any(|name| path.ends_with(name));
- assert!(!is_synonym, "rename {}; see docs/explanations.md", path.display());
+            let is_synonym = SYNONYMS.iter().any(|name| path.ends_with(name));
+            assert!(!is_synonym, "rename {}; see docs/explanations.md", path.display());
 
             for (code, file) in [
                 ("Scenario::new(", "declaration.rs"),

@@ -5,10 +5,10 @@
 //! exercises. xtask splits the bundle at the split points defined here, and code shared between
 //! chunks goes in the main bundle, or in a file for a group of them.
 
-use hb_labs::each_lab;
-use hb_lab_runtime::runtime::{ChunkLoadError, ChunkLoaders, start};
 use hb_lab_editors::{OpenEditor, each_editor};
+use hb_lab_runtime::runtime::{ChunkLoadError, ChunkLoaders, start};
 use hb_lab_views::{Editor, Playable};
+use hb_labs::each_lab;
 
 /// Defines a split point for each lab, and a function that loads a lab by name.
 ///

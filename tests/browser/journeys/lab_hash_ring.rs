@@ -51,8 +51,7 @@ async fn wait_until_counted(session: &Session) {
 
 /// Returns the percentage of keys that moved under `scheme`, as shown in the table.
 async fn moved_percent(session: &Session, scheme: &str) -> f64 {
-    let cell =
-        format!("document.querySelector(\"{LAB} tr[data-row='{scheme}'] td\").textContent");
+    let cell = format!("document.querySelector(\"{LAB} tr[data-row='{scheme}'] td\").textContent");
     let text = session.eval_string(&cell).await;
     text.trim_end_matches("%").parse().unwrap()
 }

@@ -1,8 +1,8 @@
 //! Validates `cache` against Belady's anomaly, Che's approximation, and stampede sizes.
 
 use hb_labs::cache::{Caching, LAB, Metric};
-use hb_service_sim::{Counter, Stats};
 use hb_service_lab::ServiceWorld;
+use hb_service_sim::{Counter, Stats};
 use hb_sim::Micros;
 
 use super::{expect_near, ratio};

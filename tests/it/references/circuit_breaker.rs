@@ -1,10 +1,10 @@
 //! Validates `circuit-breaker` against Resilience4j, the Erlang B formula, and Little's law.
 
 use hb_labs::circuit_breaker::{CircuitBreaker, LAB};
+use hb_service_lab::{Recording, ServiceWorld};
 use hb_service_sim::BreakerState::{Closed, HalfOpen, Open};
 use hb_service_sim::policy::breaker::{Breaker, Window};
 use hb_service_sim::{BreakerConfig, Change, Failure, Scope, Stats};
-use hb_service_lab::{Recording, ServiceWorld};
 use hb_sim::Micros;
 
 use super::{expect_near, expect_relative, ratio};

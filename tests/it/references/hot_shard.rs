@@ -1,8 +1,8 @@
 //! Validates `hot-shard` against Zipf's law and the consequences of DynamoDB's partition limit.
 
 use hb_labs::hot_shard::{HotShard, LAB, Loads, Metric};
-use hb_service_sim::{Keys, Placement, Scope};
 use hb_service_lab::{ServiceLab, ServiceWorld, Setup};
+use hb_service_sim::{Keys, Placement, Scope};
 use hb_sim::Micros;
 
 use super::{expect_near, expect_relative, ratio, rounded};

@@ -1,8 +1,8 @@
 //! Validates `rate-limiter` against each algorithm's bounds and the Erlang B formula.
 
 use hb_labs::rate_limiter::{LAB, Metric, RateLimiter};
-use hb_service_sim::Scope;
 use hb_service_lab::{Recording, ServiceLab, ServiceWorld};
+use hb_service_sim::Scope;
 use hb_sim::Micros;
 
 use super::expect_near;

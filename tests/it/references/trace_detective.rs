@@ -6,8 +6,8 @@ use hb_labs::trace_detective::incident::{INSTANCES, NEW_VERSION, ZONES};
 use hb_labs::trace_detective::params::{Cause, Evidence, SpanStart, Suspect};
 use hb_labs::trace_detective::telemetry::SLOW_CALL;
 use hb_labs::trace_detective::{Incident, LAB, Telemetry};
-use hb_service_sim::{Report, Scope, Simulation, Stats, Traffic, Workload};
 use hb_service_lab::{Recording, Setup};
+use hb_service_sim::{Report, Scope, Simulation, Stats, Traffic, Workload};
 use hb_sim::Micros;
 
 use super::expect_relative;

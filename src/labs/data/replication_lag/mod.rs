@@ -20,5 +20,5 @@ mod world;
 
 pub use declaration::LAB;
 use declaration::Metric;
-pub use world::ReplicationLag;
 pub use views::views;
+pub use world::ReplicationLag;

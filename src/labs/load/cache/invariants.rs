@@ -1,7 +1,7 @@
 //! The lab's invariants. None applies to a short sequence, whose reads can't fail.
 
-use hb_service_sim::{AnomalyKind, Scope, Stats};
 use hb_service_lab::{Period, ServiceWorld};
+use hb_service_sim::{AnomalyKind, Scope, Stats};
 use hb_sim::{Property, Violation, violated};
 
 use super::world::{Caching, WRITES, anomaly_by, emptied_at};

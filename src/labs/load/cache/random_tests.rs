@@ -1,7 +1,7 @@
 //! Checks the picture and the outcome of random runs against the recording.
 
-use hb_service_sim::{AnomalyKind, Counter, Failure, Scope};
 use hb_service_lab::ServiceWorld;
+use hb_service_sim::{AnomalyKind, Counter, Failure, Scope};
 use hb_test_support::Sample;
 
 use super::outcome::{Finding, MissCause, Outcome, Traffic};

@@ -1,7 +1,7 @@
 //! The lab's invariants.
 
-use hb_service_sim::Scope;
 use hb_service_lab::{Period, ServiceWorld};
+use hb_service_sim::Scope;
 use hb_sim::{Property, Violation, violated};
 
 use super::world::{Peak, RateLimiter, WINDOW, selected};

@@ -4,8 +4,8 @@ use hb_components::dom::task::Task;
 use hb_components::reactive::shared::Shared;
 use hb_design::Grade;
 use hb_design::job::{Job, Output};
-use hb_service_sim::{Experiment, RequestId, Trace};
 use hb_service_lab::{Recording, Setup};
+use hb_service_sim::{Experiment, RequestId, Trace};
 use leptos::prelude::*;
 
 use crate::state::Editor;

@@ -3,9 +3,9 @@
 use hb_diagram::scene::{
     Actor, Align, Canvas, Cell, Group, Icon, Label, Pill, Point, Rect, Scene, Stat, Target, Tone,
 };
-use hb_service_sim::eviction::Access;
 use hb_service_lab::format;
 use hb_service_lab::scene::{crosses, crowd};
+use hb_service_sim::eviction::Access;
 use hb_sim::{Config, Explanation};
 
 use super::{CACHE, USER};

@@ -4,8 +4,8 @@ use hb_diagram::scene::{
     Actor, Align, Canvas, Dot, Icon, Label, Link, Mark, Meter, Pill, Point, Queue, Rect, Route,
     Scene, Tone,
 };
-use hb_service_sim::Scope;
 use hb_service_lab::format::{self, number, percent};
+use hb_service_sim::Scope;
 
 use super::icons::icon;
 use super::{target, wording};
