@@ -194,7 +194,7 @@ pub(super) const REMOVE: ActionKind = ActionKind::new(REMOVE_ACTION, "Remove", T
 pub(super) const FAIL: ActionKind = ActionKind::new(FAIL_ACTION, "Fail", TargetKind::Node)
     .help("Takes the server down. It keeps its position, and other servers serve its keys.");
 pub(super) const RECOVER: ActionKind = ActionKind::new(RECOVER_ACTION, "Recover", TargetKind::Node)
-    .help("Brings a failed server back to serve its keys again.");
+    .help("Brings a failed server back to serve its keys. The lab assumes it catches up at once.");
 pub(super) const RESIZE: ActionKind = ActionKind::new(RESIZE_ACTION, "Resize", TargetKind::Node)
     .help("Changes the server’s weight. A weight of 0% drains it.")
     .with_amount(weight(0, "its new capacity as a percentage of a standard server"));
