@@ -120,7 +120,7 @@ fn describe_failure(failure: Failure) -> &'static str {
         Failure::Crash => "The leader dies. Writes that haven’t reached a follower never will.",
         Failure::PowerOutage => {
             "All three servers lose power, along with anything that was only in memory. The leader \
-             never comes back."
+             never comes back. The followers will apply what is on their disks as they start up."
         }
     }
 }

@@ -99,14 +99,28 @@ impl Store {
         self.deadline.is_some()
     }
 
-    /// Returns the writes a server still has after the failure, if any.
+    /// Returns the writes a server has, without those that a failure erased.
     pub fn surviving_writes(&self, node: Node) -> WriteSet {
         let min_stage = match self.outage.map(|outage| outage.failure) {
             Some(Failure::PowerOutage) => Stage::Disk,
             Some(_) if node == INITIAL_LEADER => Stage::Disk,
             _ => Stage::Memory,
         };
-        WriteSet::matching(&self.log, &|write| write.reached_at(node, min_stage).is_some())
+        WriteSet::matching(&self.log, &|write| {
+            write.reached_at(node, min_stage).is_some() || self.was_resent(write, node)
+        })
+    }
+
+    /// Returns whether a follower received a write from the leader that took over after a failure.
+    pub fn was_resent(&self, write: &Write, node: Node) -> bool {
+        let received_at = write.reached_at(node, Stage::Memory);
+        self.outage.zip(received_at).is_some_and(|(outage, at)| at > outage.at)
+    }
+
+    /// Returns whether the current leader can't reach its followers. A partition isolates only the
+    /// initial leader.
+    fn is_leader_cut_off(&self) -> bool {
+        self.is_partitioned && self.new_leader().is_none_or(|leader| leader == INITIAL_LEADER)
     }
 
     /// Returns the acknowledged writes that the new leader doesn't have.
@@ -216,7 +230,7 @@ impl Store {
 
     /// Records that a write has reached a stage on a server, and schedules what follows.
     fn reach(&mut self, write: usize, node: Node, stage: Stage) -> Option<Event> {
-        if self.is_partitioned && stage == Stage::Memory {
+        if self.is_leader_cut_off() && stage == Stage::Memory {
             return None;
         }
 
@@ -312,7 +326,19 @@ impl Store {
         };
 
         self.outage.as_mut()?.leader = Some(leader);
+        self.resume_replication(leader);
         self.schedule_next_step();
         Some(Event::Promoted(leader, self.surviving_writes(leader), self.lost()))
+    }
+
+    /// Sends each follower the writes that it lacks, with its usual delay. A follower that is ahead
+    /// of `leader` keeps its extra writes, because rewinding a log isn't modeled.
+    fn resume_replication(&mut self, leader: Node) {
+        let available = self.surviving_writes(leader);
+        for (node, delays) in (1..).zip(self.plan.followers) {
+            for write in available.difference(self.surviving_writes(node)).indices() {
+                self.schedule_after(delays.ship, Scheduled::Reach(write, node, Stage::Memory));
+            }
+        }
     }
 }

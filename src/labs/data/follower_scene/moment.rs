@@ -183,16 +183,19 @@ impl Moment {
             return Holding::Lost;
         }
 
-        let stage = self.store.log.get(index).and_then(|write| write.stage(node, self.at));
+        let write = self.store.log.get(index);
+        let stage = write.and_then(|write| write.stage(node, self.at));
         let has_survived =
             self.store.outage.is_none() || self.store.surviving_writes(node).contains(index);
         let has_lost_power =
             self.store.outage.is_some_and(|outage| outage.failure == Failure::PowerOutage);
+        let was_resent = write.is_some_and(|write| self.store.was_resent(write, node));
 
         match stage {
             None => Holding::NotReceived,
             Some(_) if !has_survived => Holding::Erased,
             Some(Stage::Applied) => Holding::Visible,
+            Some(_) if was_resent => Holding::NotApplied,
             // A server applies everything that it has when it takes over or starts up.
             Some(_) if node == FIRST_LEADER || is_new_leader || has_lost_power => Holding::Visible,
             Some(_) if self.arrival_stage() == Stage::Applied => Holding::Backlogged,

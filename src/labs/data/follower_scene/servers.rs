@@ -60,12 +60,25 @@ impl Painter<'_> {
                 Holding::Visible => post(tone_of(write.post.author)),
                 Holding::Backlogged => gap(backlog.unwrap_or("not here yet")),
                 Holding::NotApplied => gap("not applied"),
-                Holding::NotReceived => gap("not received"),
+                Holding::NotReceived => match self.promoted_sender(index, node) {
+                    Some(sender) => {
+                        let text = format!("{} is sending", machine_letter(sender - 1));
+                        Cell::new(text, area, gap_tone).dashed()
+                    }
+                    None => gap("not received"),
+                },
                 Holding::Erased => post(Tone::Gray).struck(),
                 Holding::Lost => Cell::new("✗ lost", area, Tone::Red).dashed(),
             };
             self.scene.add(format!("{key}/post/{index}"), cell);
         }
+    }
+
+    /// Returns the promoted follower that is sending a write to `node`. The old leader is drawn
+    /// between them, which leaves no room for a link.
+    fn promoted_sender(&self, write: usize, node: Node) -> Option<Node> {
+        self.moment.arrival(write, node)?;
+        self.moment.store.new_leader().filter(|leader| *leader != FIRST_LEADER)
     }
 
     /// Connects the leader to each follower.

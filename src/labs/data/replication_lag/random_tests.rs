@@ -7,7 +7,7 @@ use super::invariants::NOTHING_LOST;
 use super::outcome::{Ack, AckReason, Loss, Outcome};
 use super::params::LAST_WRITE;
 use super::{ReplicationLag, scene};
-use crate::follower_scene::SERVER_KEYS;
+use crate::follower_scene::{FOLLOWERS, SERVER_KEYS};
 
 type LagSample<'a> = Sample<'a, LeaderFollower<ReplicationLag>>;
 
@@ -94,5 +94,12 @@ fn check_progress(sample: &LagSample<'_>) {
     let store = &sample.world.store;
     if !store.is_partitioned || store.plan.timeout.is_some() {
         assert_eq!(store.pages.len(), 1);
+    }
+
+    if let Some(leader) = store.new_leader().filter(|_| !store.is_partitioned) {
+        for node in FOLLOWERS {
+            let missing = store.surviving_writes(leader).difference(store.surviving_writes(node));
+            assert!(missing.is_empty(), "{node}: {missing:?}");
+        }
     }
 }

@@ -14,13 +14,16 @@ use super::ReplicationLag;
 use super::params::{LAST_WRITE, has_failure};
 use crate::follower_scene::{self, Captions, FIRST_LEADER, FOLLOWERS, Holding, Moment};
 
-/// Draws the servers as of `at`, or once the run is over, as of Ana's reload.
+/// Draws the servers as of `at`, or once the run is over, as of Ana's reload. After a failure
+/// the leader serves her, so there is no lag to look back to.
 pub fn draw(
     history: &History<LeaderFollower<ReplicationLag>>,
     at: Micros,
     canvas: Canvas,
 ) -> Scene {
-    let loaded_at = history.last().store.pages.first().map(|page| page.responded_at);
+    let store = &history.last().store;
+    let loaded_at =
+        store.pages.first().filter(|_| store.outage.is_none()).map(|page| page.responded_at);
     let moment = Moment::to_draw(history, at, 0, loaded_at);
 
     let explanation = ReplicationLag::explain(history, at);

@@ -110,3 +110,36 @@ fn the_leaders_crash_applies_nothing_early() {
         assert_eq!(scene.text_of("follower-a/post/2").unwrap(), expected);
     }
 }
+
+#[test]
+fn followers_catch_up_with_a_restarted_leader_that_they_can_reach() {
+    let link = "next-event=restart;delay=50ms";
+    for key in ["follower-a/post/2", "follower-b/post/2"] {
+        assert_eq!(final_text(link, key), "Order 103");
+        assert_eq!(final_text(&format!("{link};partition=on"), key), "not received");
+    }
+    assert_scene_fits(&parse_run(link), draw);
+}
+
+#[test]
+fn a_promoted_follower_sends_only_what_it_has() {
+    for link in ["scenario=failover", "scenario=failover;partition=on"] {
+        let scene = draw(&simulate(link), Micros::from_secs(2), Canvas::Narrow);
+        assert_eq!(scene.text_of("follower-b/post/1").unwrap(), "A is sending", "{link}");
+        assert_eq!(final_text(link, "follower-b/post/1"), "Order 102", "{link}");
+        assert_eq!(final_text(link, "follower-b/post/2"), "not received", "{link}");
+    }
+}
+
+#[test]
+fn an_erased_write_is_received_and_applied_again() {
+    // Power fails at 1,620 ms, halfway through Follower B's flush.
+    let history = simulate("next-event=power-outage;flush=100ms;delay=450ms");
+    let holdings = [3_000, 3_050, 3_200, 3_400].map(|millis| {
+        Moment::new(&history, Micros::from_millis(millis), 0).holding(FOLLOWERS[1], LAST_WRITE)
+    });
+    assert_eq!(
+        holdings,
+        [Holding::Erased, Holding::NotApplied, Holding::NotApplied, Holding::Visible]
+    );
+}
