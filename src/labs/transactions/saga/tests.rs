@@ -440,7 +440,7 @@ fn a_choreography_reports_only_one_outcome() {
     assert!(headline(&fails_first).starts_with("Order 1 is reported as compensated, but"));
 
     let commits_first = format!("{copied};t3=fails-once;retries=0");
-    check_outcome(&commits_first, Metric::Outcome, SagaStatus::Committed);
+    check_outcome(&commits_first, "outcome", SagaStatus::Committed);
     assert_eq!(bill(simulate(&commits_first).last()).due, 800);
 }
 
