@@ -62,6 +62,9 @@ pub struct RelatedLab {
     pub title: &'static str,
 }
 
+/// Gets the runs before and after a change, and returns a fresh run if the change calls for one.
+pub type Restart = fn(&Run, &Run) -> Option<Run>;
+
 /// A lab's views, and what applies whichever is shown.
 #[derive(Clone, Debug, Default)]
 #[must_use]
@@ -73,7 +76,9 @@ pub struct Views {
     /// A service lab's recordings, one for each design.
     pub recordings: Option<Query<Arc<[Recording]>>>,
     /// See [`Self::with_adjustment`].
-    pub adjustment: Option<Query<Option<Run>, Run>>,
+    pub adjustment: Option<Query<Option<Run>>>,
+    /// See [`Self::with_restart`].
+    pub restart: Option<Restart>,
     /// A lab to open next.
     pub related: Option<RelatedLab>,
     /// Whether figures play at a lesson's pace, for a lab that replays after every selection.
@@ -101,13 +106,14 @@ impl Views {
     }
 
     /// Lets the lab change the run on its own behalf, such as to extend it. Undo skips the change.
-    /// `adjust` gets each frame and the previous frame's run. It must return `None` for a run that
-    /// it has returned.
-    pub fn with_adjustment<W: World>(self, adjust: fn(&Frame<'_, W>, &Run) -> Option<Run>) -> Self {
-        Self {
-            adjustment: Some(Query::new(move |frame, previous| adjust(frame, &previous))),
-            ..self
-        }
+    /// `adjust` gets each frame. It must return `None` for a run that it has returned.
+    pub fn with_adjustment<W: World>(self, adjust: fn(&Frame<'_, W>) -> Option<Run>) -> Self {
+        Self { adjustment: Some(Query::of_frame(adjust)), ..self }
+    }
+
+    /// Lets a new seed or setting start the run over. Undo brings back the whole earlier run.
+    pub fn with_restart(self, restart: Restart) -> Self {
+        Self { restart: Some(restart), ..self }
     }
 
     /// Returns the view with this ID, or else the scene.

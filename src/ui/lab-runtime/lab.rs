@@ -39,8 +39,9 @@ pub struct LabState {
 /// Renders a lab that starts with `run`, in the form that the page's context requests.
 pub fn view(playable: Playable, run: &str, caption: AnyView) -> AnyView {
     let comparison = use_context().map(|ComparisonRun(playback)| playback);
-    let playback = comparison.unwrap_or_else(|| Playback::new(playable.lab, run));
     let views = Arc::new((playable.views)());
+    let playback =
+        comparison.unwrap_or_else(|| Playback::new(playable.lab, run).with_restart(views.restart));
 
     let selected = selected_view(playback, &views);
     let state = LabState::new(playback, selected);
@@ -156,13 +157,10 @@ impl LabState {
 
     fn follow_adjustments(self, views: &Views) {
         let Some(adjustment) = views.adjustment.clone() else { return };
-        Effect::new(move |previous: Option<Run>| {
-            let context = self.context.get();
-            let previous = previous.unwrap_or_else(|| context.run.clone());
-            if let Some(run) = adjustment.call(&context, previous).flatten() {
+        Effect::new(move |_| {
+            if let Some(run) = adjustment.get(&self.context.get()).flatten() {
                 self.playback.edit_without_undo(run);
             }
-            context.run.clone()
         });
     }
 

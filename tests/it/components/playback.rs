@@ -14,3 +14,23 @@ fn action_at_end_of_run_is_visible_immediately() {
         assert_eq!(status, Status::Crashed);
     });
 }
+
+#[test]
+fn undoing_a_new_incident_restores_the_investigation() {
+    use hb_labs::trace_detective::params::{LOGS, REVEALED};
+    use hb_labs::trace_detective::{LAB, views};
+
+    Owner::new().with(|| {
+        let playback = Playback::new(&LAB, "seed=53").with_restart(views().restart);
+        playback.reseed(54);
+        playback.set(LOGS, true);
+        let investigated = playback.spec();
+
+        playback.reseed(55);
+        assert!(!playback.value(LOGS));
+
+        playback.edit_without_undo(playback.spec().with(REVEALED, true));
+        playback.undo();
+        assert_eq!(playback.spec(), investigated);
+    });
+}

@@ -14,7 +14,7 @@ pub fn views() -> Views {
         .with_hint("Select a server to inspect it or act on it.")
         .with_legend(logs::LEGEND);
     Views::for_protocol::<Raft>([View::scene("Cluster", scene::draw, scene::stats), logs])
-        .with_adjustment(|frame, _| keep_running(frame))
+        .with_adjustment(keep_running)
 }
 
 /// Once the reader has acted, extends the run whenever playback nears its end, up to the maximum

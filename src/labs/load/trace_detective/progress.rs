@@ -20,23 +20,15 @@ fn restarted(run: &Run) -> Run {
         .with(SPAN_START, run.config.get(SPAN_START))
 }
 
-/// Returns the change that must follow the reader's latest one, if any.
-pub(super) fn adjust(frame: &Frame<'_, World>, previous: &Run) -> Option<Run> {
-    restart_for_new_incident(frame, previous).or_else(|| reveal_after_wrong_diagnosis(frame))
-}
-
 /// Restarts the investigation for each new incident, because a diagnosis that carried over would
-/// reveal the next answer. An opened link keeps its own diagnosis.
-fn restart_for_new_incident(frame: &Frame<'_, World>, previous: &Run) -> Option<Run> {
+/// reveal the next answer.
+pub(super) fn restart_for_new_incident(before: &Run, after: &Run) -> Option<Run> {
     let identify = |run: &Run| (run.seed, run.config.get(INCIDENT));
-    let incident = identify(&frame.run);
-
-    let is_new = incident != identify(previous) && incident != identify(&frame.opened);
-    is_new.then(|| restarted(&frame.run)).filter(|run| !run.same_history(&frame.run))
+    (identify(before) != identify(after)).then(|| restarted(after))
 }
 
 /// Records that the answer is known, since the debrief of a wrong diagnosis gives it away.
-fn reveal_after_wrong_diagnosis(frame: &Frame<'_, World>) -> Option<Run> {
+pub(super) fn reveal_after_wrong_diagnosis(frame: &Frame<'_, World>) -> Option<Run> {
     let run = &frame.run;
     let is_wrong = Investigation::new(&run.config, run.seed).verdict() == Some(Verdict::Wrong);
     (is_wrong && frame.activity.has_changed && !run.config.get(REVEALED))
@@ -54,20 +46,19 @@ mod tests {
 
     /// Changes the run as the reader would, and returns the lab's response.
     fn change(context: &mut Context, run: Run) -> Option<Run> {
-        let previous = std::mem::replace(&mut context.run, run);
+        context.run = run;
         context.activity.has_changed = true;
-        adjust(&context.frame().unwrap(), &previous)
+        reveal_after_wrong_diagnosis(&context.frame().unwrap())
     }
 
     #[test]
     fn a_new_incident_starts_over_once() {
         let opened = parse_run("seed=53;logs=on");
-        let mut context = Context::simulate(&opened);
-        assert_eq!(adjust(&context.frame().unwrap(), &opened), None);
+        let reseeded = Run { seed: 54, ..opened.clone() };
 
-        let fresh = change(&mut context, Run { seed: 54, ..opened }).unwrap();
+        let fresh = restart_for_new_incident(&opened, &reseeded).unwrap();
         assert_eq!((fresh.seed, fresh.config.get(LOGS)), (54, false));
-        assert_eq!(change(&mut context, fresh.with(LOGS, true)), None);
+        assert_eq!(restart_for_new_incident(&fresh, &fresh.with(LOGS, true)), None);
     }
 
     #[test]

@@ -18,7 +18,8 @@ pub fn views() -> Views {
             .with_summary(trace_summary),
         View::editor("investigation", "Investigation", Editor::Investigation).with_legend(LEGEND),
     ])
-    .with_adjustment(progress::adjust)
+    .with_restart(progress::restart_for_new_incident)
+    .with_adjustment(progress::reveal_after_wrong_diagnosis)
 }
 
 /// Describes the trace in a lesson or a figure. The workbench's headline grades the diagnosis.

@@ -93,6 +93,7 @@ pub struct Playback {
     /// The run's seed, configuration, and actions. Its cursor is unused.
     spec: RwSignal<Run>,
     prepare: StoredValue<Prepare>,
+    restart: Option<Restart>,
     /// The user's changes since the run was opened, oldest first.
     undo_stack: RwSignal<Vec<UndoEntry>>,
     /// The current position. It is stored separately from the run because it changes during
@@ -125,6 +126,9 @@ pub struct Playback {
     /// Whether this is the second run of a comparison.
     is_comparison: bool,
 }
+
+/// See [`Playback::with_restart`].
+type Restart = fn(&Run, &Run) -> Option<Run>;
 
 /// See [`Playback::prepare`].
 type Prepare = Box<dyn Fn(Run) -> Option<Slices<()>> + Send + Sync>;
@@ -173,6 +177,7 @@ impl Playback {
             initial_run,
             spec,
             prepare: StoredValue::new(Box::new(prepare)),
+            restart: None,
             undo_stack: RwSignal::new(Vec::new()),
             history_handle,
             playing: RwSignal::new(false),
@@ -188,6 +193,17 @@ impl Playback {
             last_set: RwSignal::new(None),
             is_comparison: false,
         }
+    }
+
+    /// Lets a new seed or parameter value start the run over, as one step to undo. `restart` gets the
+    /// runs before and after the change, and returns a fresh run if the change calls for one.
+    #[must_use]
+    pub fn with_restart(self, restart: Option<Restart>) -> Self {
+        Self { restart, ..self }
+    }
+
+    fn restarted(&self, before: &Run, after: &Run) -> Option<Run> {
+        self.restart?(before, after)
     }
 
     /// Creates a second run that shares this one's cursor and controls. It is derived by applying
@@ -466,6 +482,7 @@ impl Playback {
     /// Switches to a run in which `parameter` has changed, and records the change for undo.
     fn apply_parameter_change(&self, parameter: &str, after: Run) {
         let before = self.spec.get_untracked();
+        let after = self.restarted(&before, &after).unwrap_or(after);
         self.spec.set(after.clone());
         self.undo_stack.update(|undo_stack| {
             // Removing nodes also removes the actions that targeted them.
@@ -552,7 +569,14 @@ impl Playback {
         let Some(last) = self.undo_stack.try_update(Vec::pop).flatten() else {
             return;
         };
-        self.spec.update(|spec| last.undo(spec));
+
+        match last.change() {
+            // Nothing from after a restart belongs in the earlier run, not even the lab's own edits.
+            Some(Change { before, after }) if self.restarted(before, after).is_some() => {
+                self.spec.set(before.clone());
+            }
+            _ => self.spec.update(|spec| last.undo(spec)),
+        }
         self.announce("Last action undone.");
     }
 

@@ -39,6 +39,14 @@ impl UndoEntry {
         !matches!(self, Self::ParameterSet(..))
     }
 
+    /// Returns the runs before and after, unless this only added an action.
+    pub fn change(&self) -> Option<&Change> {
+        match self {
+            Self::ActionAdded(_) => None,
+            Self::Edited(change) | Self::ParameterSet(_, change) => Some(change),
+        }
+    }
+
     /// Reverts the change.
     pub fn undo(&self, current: &mut Run) {
         match self {
