@@ -39,7 +39,7 @@ fn options(
     let items = Memo::new(move |_| items.get(&state.context.get()).unwrap_or_default());
     let has_choice = Memo::new(move |_| items.read().len() > 1);
     let selected = Memo::new(move |_| state.context.read().option);
-    let choose = Callback::new(move |index| state.input.option.set((view_id, index)));
+    let choose = Callback::new(move |index| _ = state.input.options.write().insert(view_id, index));
 
     let group = move || {
         view! {

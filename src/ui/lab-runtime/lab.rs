@@ -1,5 +1,6 @@
 //! Connects a lab's views to playback.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use hb_components::layout::print::PrintOnly;
@@ -21,8 +22,8 @@ use crate::{controls, picture, sandbox, tables};
 /// What the reader has entered in a view's own controls. A comparison's second run shares it.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Input {
-    /// The ID of a view, and the position of the choice among its options.
-    pub option: RwSignal<(&'static str, usize)>,
+    /// The position of the choice among each view's options, by the view's ID.
+    pub options: RwSignal<BTreeMap<&'static str, usize>>,
     pub lookup: RwSignal<Option<Lookup>>,
 }
 
@@ -138,10 +139,8 @@ impl LabState {
                 has_acted: playback.has_acted(),
             };
 
-            let (view_id, option) = input.option.get();
-            if selected.get().is_some_and(|view| view.id == view_id) {
-                context.option = option;
-            }
+            let option = selected.get().and_then(|view| input.options.read().get(view.id).copied());
+            context.option = option.unwrap_or_default();
             Shared::new(context)
         });
         Self { playback, placement, input, context }
