@@ -9,8 +9,8 @@ use leptos::prelude::*;
 
 use crate::lab::LabState;
 
-/// How much of a lookup one frame shows. At 60 frames per second, it takes half a second.
-const PROGRESS_PER_FRAME: f64 = 1.0 / 30.0;
+/// How long a lookup's animation takes, in milliseconds.
+const LOOKUP_MS: f64 = 500.0;
 
 /// Renders whichever controls the view has.
 pub fn view(state: LabState, view: &View) -> AnyView {
@@ -86,9 +86,13 @@ fn lookup(state: LabState, field: Query<Option<LookupField>>) -> AnyView {
     let lookup = state.input.lookup;
     let on_input = move |event: leptos::ev::Event| {
         let text = event_target_value(&event).trim().to_owned();
+        if lookup.get_untracked().is_some_and(|current| current.text == text) {
+            return;
+        }
+
         let progress = if browser::prefers_reduced_motion() { 1.0 } else { 0.0 };
         lookup.set((!text.is_empty()).then(|| Lookup { text: text.clone(), progress }));
-        animate(lookup, text);
+        animate(lookup, text, browser::now_ms());
     };
 
     let group = move |(label, placeholder): (&'static str, &'static str)| {
@@ -118,13 +122,13 @@ fn lookup(state: LabState, field: Query<Option<LookupField>>) -> AnyView {
 }
 
 /// Advances the lookup of `text` on each frame, until it's complete or another replaces it.
-fn animate(lookup: RwSignal<Option<Lookup>>, text: String) {
+fn animate(lookup: RwSignal<Option<Lookup>>, text: String, started_ms: f64) {
     request_animation_frame(move || {
         let Some(current) = lookup.try_get_untracked().flatten() else { return };
         if current.text == text && current.progress < 1.0 {
-            let progress = (current.progress + PROGRESS_PER_FRAME).min(1.0);
+            let progress = ((browser::now_ms() - started_ms) / LOOKUP_MS).min(1.0);
             lookup.set(Some(Lookup { progress, ..current }));
-            animate(lookup, text);
+            animate(lookup, text, started_ms);
         }
     });
 }
