@@ -27,15 +27,17 @@ const MAX_LINES: u8 = 3;
 
 /// Lists the windows that the reader can choose. They cover the whole run, so the menu holds still.
 pub fn options(frame: &Frame<'_, Cluster<Raft>>) -> Vec<String> {
-    let pages = page_starts(frame).into_iter().map(|first| format!("From index {first}"));
+    let has_menu =
+        frame.placement == Placement::Workbench || highest_index(frame) > phone_columns(frame);
+    let starts = if has_menu { page_starts(frame) } else { Vec::new() };
+
+    let pages = starts.into_iter().map(|first| format!("From index {first}"));
     ["Newest".to_owned()].into_iter().chain(pages).collect()
 }
 
 fn page_starts(frame: &Frame<'_, Cluster<Raft>>) -> Vec<Index> {
     let highest = highest_index(frame);
-    let is_needed = highest > PAGE
-        && (frame.placement == Placement::Workbench || highest > phone_columns(frame));
-    if is_needed { (1..=highest).step_by(PAGE as usize).collect() } else { Vec::new() }
+    if highest > PAGE { (1..=highest).step_by(PAGE as usize).collect() } else { Vec::new() }
 }
 
 /// Returns how many of the newest entries a phone shows. Preset logs are about their terms.

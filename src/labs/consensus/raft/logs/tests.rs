@@ -1,6 +1,6 @@
 //! Tests of the logs' window and of what it claims.
 
-use hb_lab_views::Context;
+use hb_lab_views::{Context, Placement};
 use hb_test_support::check_views;
 
 use super::*;
@@ -74,4 +74,12 @@ fn a_retried_command_is_marked() {
     let scene = on_phone("scenario=after-commit;at=end");
     assert!(!scene.text_of("S3/2").unwrap().contains('↻'));
     assert!(scene.text_of("S3/4").unwrap().contains('↻'));
+}
+
+#[test]
+fn a_second_run_shows_the_chosen_page() {
+    let mut context = Context::simulate(&parse_run("scenario=figure-7"));
+    context.placement = Placement::Still;
+    context.option = 2;
+    assert_eq!(Layout::new(&context.frame().unwrap(), Canvas::Narrow).indexes(), 7..=12);
 }
