@@ -25,8 +25,10 @@ pub fn views() -> Views {
 /// Describes the trace in a lesson or a figure. The workbench's headline grades the diagnosis.
 fn trace_summary(frame: &Frame<'_, World>) -> Option<String> {
     match frame.placement {
-        Placement::Lesson | Placement::Figure => explanation::slowest_call(frame.history.last()),
-        Placement::Workbench | Placement::Still => None,
+        Placement::Lesson | Placement::Figure | Placement::Still => {
+            explanation::slowest_call(frame.history.last())
+        }
+        Placement::Workbench => None,
     }
 }
 
@@ -43,7 +45,9 @@ mod tests {
         let mut context = Context::simulate(&parse_run("scenario=pager"));
         assert_eq!(trace_summary(&context.frame().unwrap()), None);
 
-        context.placement = Placement::Figure;
-        assert!(trace_summary(&context.frame().unwrap()).unwrap().contains("to stock"));
+        for placement in [Placement::Figure, Placement::Still] {
+            context.placement = placement;
+            assert!(trace_summary(&context.frame().unwrap()).unwrap().contains("to stock"));
+        }
     }
 }
