@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use hb_components::player::playback::Playback;
 use hb_components::reactive::shared::Shared;
-use hb_lab_views::Placement;
+use hb_lab_views::{Placement, View};
 use hb_service_lab::Recording;
 use leptos::prelude::*;
 
@@ -20,6 +20,18 @@ pub struct Host {
     pub placement: Placement,
     /// The recording of each design, in a service lab.
     pub recordings: Option<Memo<Shared<Arc<[Recording]>>>>,
+    /// The view that is shown.
+    pub selected: Memo<Option<Shared<View>>>,
+}
+
+impl Host {
+    /// Tracks whether the pane with this ID is shown. A hidden pane stays mounted, so it should put
+    /// off slow work.
+    #[must_use]
+    pub fn is_shown(&self, id: &'static str) -> Memo<bool> {
+        let selected = self.selected;
+        Memo::new(move |_| selected.get().is_some_and(|view| view.id == id))
+    }
 }
 
 /// The contents of one of an editor's views.

@@ -54,7 +54,7 @@ pub fn view(playable: Playable, run: &str, caption: AnyView) -> AnyView {
             Shared::new(recordings.get(&context).unwrap_or_default())
         })
     });
-    let editors = Editors::new(Host { playback, placement: state.placement, recordings });
+    let editors = Editors::new(Host { playback, placement: state.placement, recordings, selected });
 
     provide_context(OutcomeOverride(Memo::new(move |_| {
         let view = selected.get()?;

@@ -42,8 +42,8 @@ struct Job {
 }
 
 impl BackgroundCounter {
-    /// Counts the keys of `world`, and recounts whenever it changes.
-    pub fn new(world: Memo<Shared<HashRing>>, schemes: SchemeSet) -> Self {
+    /// Counts the keys of `world`, and recounts after a change once the count is shown.
+    pub fn new(world: Memo<Shared<HashRing>>, schemes: SchemeSet, is_shown: Memo<bool>) -> Self {
         let mut initial = world.with_untracked(|world| KeyCounter::of(world, schemes));
         let mut work_done = 0;
         while work_done < INITIAL_WORK {
@@ -64,10 +64,16 @@ impl BackgroundCounter {
         };
 
         // Keep a count that finished before the first render, even though it has no timings.
-        Effect::new(move |previous_run: Option<()>| {
+        let mut counted = (this.progress.get_untracked() >= 1.0).then(|| world.get_untracked());
+        Effect::new(move |_| {
+            if !is_shown.get() {
+                return;
+            }
+
             let world = world.get();
-            if previous_run.is_some() || this.progress.get_untracked() < 1.0 {
+            if counted.as_ref() != Some(&world) {
                 this.restart(&world);
+                counted = Some(world);
             }
         });
         this

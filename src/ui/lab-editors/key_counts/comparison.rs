@@ -11,8 +11,8 @@ use super::background_counter::BackgroundCounter;
 use super::row_view;
 
 /// Renders the table, and starts counting keys for it.
-pub fn view(world: Memo<Shared<HashRing>>) -> AnyView {
-    let counter = BackgroundCounter::new(world, SchemeSet::All);
+pub fn view(world: Memo<Shared<HashRing>>, is_shown: Memo<bool>) -> AnyView {
+    let counter = BackgroundCounter::new(world, SchemeSet::All, is_shown);
     let comparison = Memo::new(move |_| Comparison::new(&world.get()));
     let rows = move || {
         let rows = comparison.read().rows(&counter.stats.get(), &counter.times.get());

@@ -14,17 +14,20 @@ use leptos::prelude::*;
 use self::background_counter::BackgroundCounter;
 use crate::{Host, Pane};
 
+const LOADS: &str = "loads";
+const SCHEMES: &str = "schemes";
+
 /// Starts to count keys under the run's scheme, and returns the panes.
 pub fn open(host: Host) -> Vec<Pane> {
     let Player { playback, history } = Player::<HashRing>::new(host.playback);
     let at = playback.at_on_event();
     let world = Memo::new(move |_| Shared::new(history.get().world_at(at())));
-    let counter = BackgroundCounter::new(world, SchemeSet::Selected);
+    let counter = BackgroundCounter::new(world, SchemeSet::Selected, host.is_shown(LOADS));
 
     vec![
-        Pane::new("loads", move || loads::view(host, world, counter))
+        Pane::new(LOADS, move || loads::view(host, world, counter))
             .with_summary(move || charts::describe_hottest(&world.get(), &counter.stats.get())),
-        Pane::new("schemes", move || comparison::view(world)),
+        Pane::new(SCHEMES, move || comparison::view(world, host.is_shown(SCHEMES))),
     ]
 }
 

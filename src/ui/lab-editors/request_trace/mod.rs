@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use hb_components::player::playback::Playback;
 use hb_components::reactive::shared::Shared;
-use hb_lab_views::Placement;
 use hb_lab_views::service::{ERRORS, LATENCY, TRACE};
 use hb_service_lab::{Recording, format};
 use hb_service_sim::{Exemplars, RequestId, Scope};
@@ -25,16 +24,14 @@ const PICKS: [(&str, Pick); 3] = [
 
 /// Opens the editor, which has one pane.
 pub fn open(host: Host) -> Vec<Pane> {
-    let Host { playback, placement, recordings: Some(recordings) } = host else {
+    let Host { playback, recordings: Some(recordings), .. } = host else {
         return Vec::new();
     };
     let source = source(playback, recordings);
     let pick = RwSignal::new(0);
 
     // A pane stays mounted, but a hidden trace isn't worth a simulation after every change.
-    let is_shown = Memo::new(move |_| {
-        placement != Placement::Workbench || playback.visualization.get() == TRACE
-    });
+    let is_shown = host.is_shown(TRACE);
     let contents = move || is_shown.get().then(|| untrack(|| view(source, pick)));
     vec![Pane::new(TRACE, move || contents.into_any())]
 }
