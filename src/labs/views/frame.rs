@@ -177,6 +177,16 @@ impl<W: World> Frame<'_, W> {
     {
         self.cached_for::<F, _, _>(self.context.history.clone(), |_| compute(self.history))
     }
+
+    /// Like [`Self::derived`], but `compute` may capture what is fixed for the view with this ID.
+    pub(crate) fn derived_for_view<T: Send + Sync + 'static>(
+        &self,
+        id: &'static str,
+        compute: impl FnOnce(&History<W>) -> T,
+    ) -> Arc<T> {
+        let key = (self.context.history.clone(), id);
+        self.cached_for::<PhantomData<T>, _, _>(key, |_| compute(self.history))
+    }
 }
 
 impl<W: World> Deref for Frame<'_, W> {

@@ -56,9 +56,14 @@ pub fn charts<L: ServiceLab>(
     };
 
     let draw = move |frame: &Frame<'_, ServiceWorld<L>>, canvas| {
-        let shown =
-            Vec::from_iter(specs.first().into_iter().chain(others.get(frame.option)).copied());
-        picture::draw(&shown, frame.history.last().recordings(), frame.at, canvas)
+        let recordings = frame.history.last().recordings();
+        let charts = frame.derived_for_view(id, |_| {
+            Vec::from_iter(specs.iter().map(|spec| (*spec, spec.lines(recordings))))
+        });
+
+        let lower = charts.iter().skip(1).nth(frame.option);
+        let shown = Vec::from_iter(charts.first().into_iter().chain(lower));
+        picture::draw(&shown, recordings, frame.at, canvas)
     };
     View::picture(id, name, draw).with_options("Lower chart", titles)
 }

@@ -27,7 +27,7 @@ pub(super) fn algorithms(frame: &Frame<'_, ServiceWorld<RateLimiter>>, canvas: C
     let moments = Algorithm::ALL.map(|algorithm| Moment::of(world, algorithm, frame.at));
     let mut scene = Scene::new(canvas, moments.each_ref().map(describe).join(" "));
 
-    let chart = chart(world, canvas);
+    let chart = chart(frame, canvas);
     chart.add_x_axis(&mut scene, "time");
     legend(&mut scene, chart.plot);
 
@@ -45,10 +45,12 @@ pub(super) fn algorithms(frame: &Frame<'_, ServiceWorld<RateLimiter>>, canvas: C
 }
 
 /// Returns the scales that the lanes share, which are fixed for a run.
-fn chart(world: &ServiceWorld<RateLimiter>, canvas: Canvas) -> Chart {
-    let duration = world.recording().setup.workload.duration;
-    let arrivals = histogram(requests(world.recording()).map(|request| request.arrived));
-    let tallest = arrivals.into_values().fold(2.0, f64::max);
+fn chart(frame: &Frame<'_, ServiceWorld<RateLimiter>>, canvas: Canvas) -> Chart {
+    let duration = frame.history.last().recording().setup.workload.duration;
+    let tallest = *frame.derived(|history| {
+        let arrivals = requests(history.last().recording()).map(|request| request.arrived);
+        histogram(arrivals).into_values().fold(2.0, f64::max)
+    });
 
     let x = Axis::time("", Micros::ZERO..=duration).with_ticks(window_starts(duration));
     let y = Axis::linear("", -tallest..=tallest, format::number);

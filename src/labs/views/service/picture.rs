@@ -19,15 +19,15 @@ const TIME_AXIS_HEIGHT: f64 = 2.0 * ROW_HEIGHT;
 
 /// Draws charts on one time axis.
 pub(super) fn draw(
-    specs: &[ChartSpec],
+    charts: &[&(ChartSpec, Vec<Line>)],
     recordings: &[Recording],
     at: Micros,
     canvas: Canvas,
 ) -> Scene {
-    let panels = Vec::from_iter(specs.iter().map(|spec| Panel {
+    let panels = Vec::from_iter(charts.iter().map(|(spec, lines)| Panel {
         heading: spec.heading(recordings.len()),
         unit: spec.unit,
-        lines: spec.lines(recordings),
+        lines,
         at,
     }));
     let readings: String = panels.iter().map(Panel::describe).collect();
@@ -64,14 +64,14 @@ fn time_axis(recording: &Recording) -> Axis {
 }
 
 /// One chart's data.
-struct Panel {
+struct Panel<'a> {
     heading: String,
     unit: Unit,
-    lines: Vec<Line>,
+    lines: &'a [Line],
     at: Micros,
 }
 
-impl Panel {
+impl Panel<'_> {
     fn reading(&self, line: &Line) -> String {
         format!("{}: {}", line.label, line.reading(self.at, self.unit))
     }

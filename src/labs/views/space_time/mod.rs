@@ -12,6 +12,7 @@ use hb_diagram::scene::{Canvas, Scene, Tone};
 use hb_sim::prose::{count_of, join_names};
 use hb_sim::{History, Micros, World};
 
+use self::zoom::Timing;
 pub use self::zoom::Zoom;
 use crate::{Frame, View};
 
@@ -23,7 +24,10 @@ pub fn view<W: World>(
     build: impl Fn(&History<W>) -> Diagram + Copy + Send + Sync + 'static,
 ) -> View {
     let draw = move |frame: &Frame<'_, W>, canvas| {
-        frame.derived(build).draw(frame.at, zoom.menu_item(frame.option), canvas)
+        let diagram = frame.derived(build);
+        let timing = frame.derived_for_view(id, |_| Timing::of(&diagram));
+        let window = zoom.menu_item(frame.option).window(&timing, frame.at, canvas);
+        painter::draw(&diagram, frame.at, window, canvas)
     };
     View::picture(id, name, draw).with_options("Zoom", move |_: &Frame<'_, W>| zoom.menu_labels())
 }
@@ -199,7 +203,7 @@ impl Diagram {
 
     /// Draws the period around the last thing that has happened by `at`.
     pub fn draw(&self, at: Micros, zoom: Zoom, canvas: Canvas) -> Scene {
-        painter::draw(self, at, zoom.window(self, at, canvas), canvas)
+        painter::draw(self, at, zoom.window(&Timing::of(self), at, canvas), canvas)
     }
 
     /// Returns the text equivalent of the run up to `at`. The event log has the details.

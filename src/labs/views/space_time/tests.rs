@@ -46,7 +46,7 @@ fn any_diagram_fits_in_few_parts() {
 fn the_window_stays_on_the_latest_message() {
     let diagram = relay(2, 5, 1_000);
     for (at, sent) in [(ms(5), 0), (ms(2_005), 2_000), (ms(2_900), 2_000), (diagram.end, 4_000)] {
-        let window = Zoom::Messages.window(&diagram, at, Canvas::Narrow);
+        let window = Zoom::Messages.window(&Timing::of(&diagram), at, Canvas::Narrow);
         assert!(window.contains(&ms(sent)) && window.contains(&ms(sent + 10)), "{window:?}");
         assert_eq!(window.end().minus(*window.start()), ms(120));
     }

@@ -54,19 +54,20 @@ impl Zoom {
     /// hold still, and a quiet stretch leaves the last messages in view.
     pub(super) fn window(
         self,
-        diagram: &Diagram,
+        timing: &Timing,
         at: Micros,
         canvas: Canvas,
     ) -> RangeInclusive<Micros> {
-        let end = diagram.end.0.max(1);
-        let times = times_of_changes(diagram);
+        let end = timing.end.0.max(1);
+        let times = &timing.changes;
         let last = times.last().map_or(end, |time| time.0);
         let length = match self {
             Self::Messages => {
                 // A run that nearly fits on one page is easier to follow whole.
                 let whole = last + last / MARGIN_DIVISOR;
                 let nearly_whole = whole - whole / CONTEXT_DIVISOR;
-                readable_length(diagram, canvas)
+                canvas
+                    .pick(timing.narrow_length, timing.wide_length)
                     .filter(|length| *length < nearly_whole)
                     .unwrap_or(whole)
             }
@@ -85,6 +86,25 @@ impl Zoom {
         let last_start = (last + length / MARGIN_DIVISOR).min(end).saturating_sub(length);
         let start = start.min(last_start);
         Micros(start)..=Micros(start + length)
+    }
+}
+
+/// What choosing a window needs to know about the whole run.
+pub(super) struct Timing {
+    end: Micros,
+    changes: Vec<Micros>,
+    narrow_length: Option<u64>,
+    wide_length: Option<u64>,
+}
+
+impl Timing {
+    pub(super) fn of(diagram: &Diagram) -> Self {
+        Self {
+            end: diagram.end,
+            changes: times_of_changes(diagram),
+            narrow_length: readable_length(diagram, Canvas::Narrow),
+            wide_length: readable_length(diagram, Canvas::Wide),
+        }
     }
 }
 
