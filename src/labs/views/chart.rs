@@ -276,23 +276,57 @@ impl LegendEntry {
 
 /// Adds a legend at the top of `area`, in as many rows as it needs, and returns the area below it.
 pub fn add_legend(scene: &mut Scene, key: &str, area: Rect, entries: &[LegendEntry]) -> Rect {
-    let left = area.left + GAP;
-    let mut start = Point::new(left, area.top + ROW_HEIGHT / 2.0);
-
+    let mut legend = Legend::new(area);
     for LegendEntry { name, tone, style } in entries {
-        let width = SAMPLE_WIDTH + GAP + text_width(name);
-        if start.x > left && start.x + width > area.right {
-            start = Point::new(left, start.y + ROW_HEIGHT);
+        let (sample, label) = legend.line(name, text_width(name), *tone);
+        scene.add(format!("{key} {name} sample"), style(sample.width(LINE_WIDTH)));
+        scene.add(format!("{key} {name}"), label);
+    }
+    legend.area_below()
+}
+
+/// Places a legend's items from left to right, in as many rows as they need.
+#[derive(Clone, Debug)]
+pub struct Legend {
+    area: Rect,
+    next: Point,
+}
+
+impl Legend {
+    /// Starts a legend at the top of `area`.
+    pub fn new(area: Rect) -> Self {
+        Self { area, next: Point::new(area.left + GAP, area.top + ROW_HEIGHT / 2.0) }
+    }
+
+    /// Places an item that is only text.
+    pub fn text(&mut self, text: &str, tone: Tone) -> Label {
+        Label::new(text, self.reserve(text_width(text)), tone).align(Align::Start)
+    }
+
+    /// Places a sample of a line and its label, which gets `label_width` of room.
+    pub fn line(&mut self, text: &str, label_width: f64, tone: Tone) -> (Mark, Label) {
+        let start = self.reserve(SAMPLE_WIDTH + GAP + label_width);
+        let end = start.offset(SAMPLE_WIDTH, 0.0);
+        let label = Label::new(text, end.offset(GAP, 0.0), tone).align(Align::Start);
+        (Mark::lines([[start, end]], tone), label)
+    }
+
+    /// Returns the area that the items have left.
+    pub fn area_below(&self) -> Rect {
+        Rect { top: self.next.y + ROW_HEIGHT / 2.0, ..self.area }
+    }
+
+    /// Makes room for an item, and returns where it starts.
+    fn reserve(&mut self, width: f64) -> Point {
+        let left = self.area.left + GAP;
+        if self.next.x > left && self.next.x + width > self.area.right {
+            self.next = Point::new(left, self.next.y + ROW_HEIGHT);
         }
 
-        let end = start.offset(SAMPLE_WIDTH, 0.0);
-        let sample = Mark::lines([[start, end]], *tone).width(LINE_WIDTH);
-        scene.add(format!("{key} {name} sample"), style(sample));
-        let label = Label::new(name, end.offset(GAP, 0.0), *tone).align(Align::Start);
-        scene.add(format!("{key} {name}"), label);
-        start = start.offset(width + 2.0 * GAP, 0.0);
+        let start = self.next;
+        self.next = start.offset(width + 2.0 * GAP, 0.0);
+        start
     }
-    Rect { top: start.y + ROW_HEIGHT / 2.0, ..area }
 }
 
 #[cfg(test)]

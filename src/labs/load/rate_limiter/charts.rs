@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use hb_diagram::scene::{Align, Canvas, Label, Mark, Point, Rect, Scene, Tone};
+use hb_diagram::scene::{Align, Canvas, Label, Mark, Rect, Scene, Tone};
 use hb_lab_views::Frame;
-use hb_lab_views::chart::{Axis, Chart, ROW_HEIGHT};
+use hb_lab_views::chart::{Axis, Chart, Legend, ROW_HEIGHT};
 use hb_service_lab::{ServiceWorld, format};
 use hb_sim::Micros;
 
@@ -29,7 +29,7 @@ pub(super) fn algorithms(frame: &Frame<'_, ServiceWorld<RateLimiter>>, canvas: C
 
     let chart = chart(frame, canvas);
     chart.add_x_axis(&mut scene, "time");
-    legend(&mut scene, chart.plot);
+    legend(&mut scene, Rect { left: MARGIN / 2.0, top: MARGIN / 4.0, ..canvas.bounds() });
 
     for (index, moment) in moments.iter().enumerate() {
         let row = chart.plot.row(index, moments.len());
@@ -78,17 +78,15 @@ fn histogram(times: impl Iterator<Item = Micros>) -> BTreeMap<u64, f64> {
     counts
 }
 
-fn legend(scene: &mut Scene, plot: Rect) {
+fn legend(scene: &mut Scene, area: Rect) {
     let entries = [
         ("↑ allowed", Tone::Green),
         ("↓ rejected", Tone::Red),
         ("shaded: busiest second", Tone::Gray),
     ];
-    let mut start = Point::new(plot.left, plot.top / 2.0);
+    let mut legend = Legend::new(area);
     for (text, tone) in entries {
-        let label = Label::new(text, start, tone).align(Align::Start);
-        start.x = label.bounds().right + MARGIN;
-        scene.add(text, label);
+        scene.add(text, legend.text(text, tone));
     }
 }
 

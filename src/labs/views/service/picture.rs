@@ -1,19 +1,17 @@
 //! Draws a service's time series, one chart above another, up to the playhead.
 
-use hb_diagram::scene::{Align, Canvas, Label, Mark, Point, Rect, Scene, Tone, text_width};
+use hb_diagram::scene::{Align, Canvas, Label, Mark, Rect, Scene, Tone, text_width};
 use hb_service_lab::{Recording, format};
 use hb_sim::Micros;
 
 use super::{ChartSpec, Line, Role, Unit, fault_periods, flush_times};
-use crate::chart::{Axis, Chart, ROW_HEIGHT, round_up};
+use crate::chart::{Axis, Chart, Legend, ROW_HEIGHT, round_up};
 
 /// The most steps that a y axis takes to reach the peak. With few, it seldom changes in a drag.
 const AXIS_STEPS: u8 = 3;
 const GAP: f64 = 6.0;
 /// The room left of a plot, which fits a label such as “150,000/s.”
 const LEFT_MARGIN: f64 = 72.0;
-/// The length of the sample of a line in a header.
-const SAMPLE_WIDTH: f64 = 16.0;
 /// The height of the time axis, with its labels and its title.
 const TIME_AXIS_HEIGHT: f64 = 2.0 * ROW_HEIGHT;
 
@@ -100,25 +98,16 @@ impl Panel<'_> {
     /// Adds the heading and each line's name and reading, and returns the area below them.
     fn add_header(&self, scene: &mut Scene, area: Rect) -> Rect {
         let key = &self.heading;
-        let first = Point::new(area.left + GAP, area.top + ROW_HEIGHT / 2.0);
-        scene.add(key, Label::new(key, first, Tone::Ink).align(Align::Start));
+        let mut legend = Legend::new(area);
+        scene.add(key, legend.text(key, Tone::Ink));
 
-        let mut start = first.offset(text_width(key) + 3.0 * GAP, 0.0);
         for (index, line) in self.lines.iter().enumerate() {
-            let width = SAMPLE_WIDTH + GAP + self.reading_width(line);
-            if start.x + width > area.right {
-                start = Point::new(first.x, start.y + ROW_HEIGHT);
-            }
-
-            let tone = tone(line.role);
-            let end = start.offset(SAMPLE_WIDTH, 0.0);
-            let sample = Mark::lines([[start, end]], tone);
+            let (sample, label) =
+                legend.line(&self.reading(line), self.reading_width(line), tone(line.role));
             scene.add(format!("{key} sample {index}"), styled(sample, line.role));
-            let label = Label::new(self.reading(line), end.offset(GAP, 0.0), tone);
-            scene.add(format!("{key} reading {index}"), label.align(Align::Start));
-            start = start.offset(width + GAP, 0.0);
+            scene.add(format!("{key} reading {index}"), label);
         }
-        Rect { top: start.y + ROW_HEIGHT / 2.0, ..area }
+        legend.area_below()
     }
 
     /// Returns the room for a line's longest reading, so that the header holds still.
