@@ -39,7 +39,7 @@ pub fn script() -> Markup {
 /// # Errors
 /// Returns only if the sources can't be watched.
 pub fn watch(site: &Site<'_>) -> Result<()> {
-    let watcher = Watcher::new(&crate::source_path(""), &["content", "style"])?;
+    let mut watcher = Watcher::new(&crate::source_path(""), &["content", "style"])?;
     let read_sources = || anyhow::Ok((read_content()?, site.read_css()?));
     let mut last_sources = None;
     let mut last_book = None;

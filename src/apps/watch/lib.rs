@@ -14,7 +14,8 @@ const QUIET_PERIOD: Duration = Duration::from_millis(30);
 #[derive(Debug)]
 pub struct Watcher {
     changes: Receiver<notify::Result<Event>>,
-    _backend: RecommendedWatcher,
+    backend: RecommendedWatcher,
+    paths: Vec<PathBuf>,
 }
 
 impl Watcher {
@@ -23,15 +24,14 @@ impl Watcher {
     /// # Errors
     /// Returns an error if `root` doesn't exist or the system can't watch it.
     pub fn new(root: &Path, names: &[&str]) -> Result<Self> {
-        let failed = |path: &Path| format!("{} could not be watched", path.display());
         // macOS reports canonical paths.
         let root = root.canonicalize().with_context(|| failed(root))?;
         let paths: Vec<_> = names.iter().map(|name| root.join(name)).collect();
-        let directories: Vec<_> = paths.iter().filter(|path| path.is_dir()).cloned().collect();
 
         let (sender, changes) = mpsc::channel();
+        let watched = paths.clone();
         let forward = move |event: notify::Result<Event>| {
-            if event.as_ref().map_or(true, |event| is_change(event, &paths)) {
+            if event.as_ref().map_or(true, |event| is_change(event, &watched)) {
                 // Fails only while the watcher is being dropped.
                 let _ = sender.send(event);
             }
@@ -40,24 +40,47 @@ impl Watcher {
 
         // A watch on a file itself would end when an editor renames another file over it.
         backend.watch(&root, RecursiveMode::NonRecursive).with_context(|| failed(&root))?;
-        for dir in &directories {
-            backend.watch(dir, RecursiveMode::Recursive).with_context(|| failed(dir))?;
+        for path in &paths {
+            watch_tree(&mut backend, path)?;
         }
-        Ok(Self { changes, _backend: backend })
+        Ok(Self { changes, backend, paths })
     }
 
     /// Blocks until something may have changed since the last call, or since watching began.
     ///
     /// # Errors
     /// Returns an error if the system can no longer report changes.
-    pub fn wait(&self) -> Result<()> {
+    pub fn wait(&mut self) -> Result<()> {
         let mut next = Some(self.changes.recv().context("the file watcher stopped")?);
         while let Some(change) = next {
-            change.context("the file watcher failed")?;
+            let event = change.context("the file watcher failed")?;
+
+            // A watch ends with its directory, so one that is created again needs another.
+            let is_affected = |path: &&PathBuf| event.need_rescan() || event.paths.contains(path);
+            for path in self.paths.iter().filter(is_affected) {
+                watch_tree(&mut self.backend, path)?;
+            }
             next = self.changes.recv_timeout(QUIET_PERIOD).ok();
         }
         Ok(())
     }
+}
+
+/// Watches everything in `path`, if it is a directory.
+fn watch_tree(backend: &mut RecommendedWatcher, path: &Path) -> Result<()> {
+    if !path.is_dir() {
+        return Ok(());
+    }
+
+    match backend.watch(path, RecursiveMode::Recursive) {
+        // It was deleted in the meantime.
+        Err(_) if !path.is_dir() => Ok(()),
+        result => result.with_context(|| failed(path)),
+    }
+}
+
+fn failed(path: &Path) -> String {
+    format!("{} could not be watched", path.display())
 }
 
 /// Accesses don't count, or a build would trigger the next one by reading its sources.
@@ -95,6 +118,24 @@ mod tests {
             let mut paths = events.flat_map(|event| event.unwrap().paths);
             assert!(paths.any(|path| path.ends_with(name)), "{name}");
         }
+    }
+
+    #[test]
+    fn follows_a_directory_that_is_created_again() {
+        let dir = xshell::Shell::new().unwrap().create_temp_dir().unwrap();
+        let sources = dir.path().join("src");
+        fs::create_dir(&sources).unwrap();
+        let mut watcher = Watcher::new(dir.path(), &["src"]).unwrap();
+
+        fs::remove_dir(&sources).unwrap();
+        watcher.wait().unwrap();
+        fs::create_dir(&sources).unwrap();
+        watcher.wait().unwrap();
+        fs::write(sources.join("lib.rs"), "new").unwrap();
+
+        let events = std::iter::from_fn(|| watcher.changes.recv_timeout(TIMEOUT).ok());
+        let mut paths = events.flat_map(|event| event.unwrap().paths);
+        assert!(paths.any(|path| path.ends_with("lib.rs")));
     }
 
     #[test]

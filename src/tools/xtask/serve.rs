@@ -103,7 +103,7 @@ pub fn serve(port: u16, audience: Audience) -> Result<()> {
 pub fn dev(port: u16) -> Result<()> {
     let server = start_with_text(Profile::Dev, port, Audience::ThisMachine)?;
     let site = Profile::Dev.site_dir();
-    let watcher = Watcher::new(root(), &SOURCES)?;
+    let mut watcher = Watcher::new(root(), &SOURCES)?;
     let sources = SOURCES.map(|path| root().join(path));
     let sh = shell()?;
 
