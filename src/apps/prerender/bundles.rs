@@ -7,7 +7,7 @@ use std::path::Path;
 use anyhow::{Context as _, Result, anyhow};
 use hb_components::site::lab_loader::{FAILED_EVENT, WASM_FETCH_PROPERTY};
 
-use crate::chunks::{self, ChunkConfig};
+use crate::chunks::{self, ChunkConfig, ChunkFiles};
 use crate::digest;
 
 /// Defines `fetchWasm`, which loads every bundle and chunk.
@@ -56,6 +56,8 @@ pub struct Script {
     pub integrity: String,
     /// The hash of the WebAssembly file that the script loads.
     pub wasm_integrity: String,
+    /// The files that it loads on demand.
+    pub chunks: ChunkFiles,
 }
 
 /// Gives a bundle's files content-hashed names and returns its start script.
@@ -68,10 +70,11 @@ pub fn fingerprint(dir: &Path, bundle: Bundle) -> Result<Script> {
     let glue_file = build_dir.join(format!("{}.js", bundle.name));
     let wasm_file = build_dir.join(format!("{}_bg.wasm", bundle.name));
 
-    let mut glue = read_text(&glue_file)?;
-    if let Some(chunks) = bundle.chunks {
-        glue = chunks::link(bundle.name, chunks, build_dir, dir, &glue)?;
-    }
+    let glue = read_text(&glue_file)?;
+    let (glue, chunks) = match bundle.chunks {
+        Some(config) => chunks::link(bundle.name, config, build_dir, dir, &glue)?,
+        None => (glue, ChunkFiles::new()),
+    };
 
     let wasm_hash = digest::sha256(&read(&wasm_file)?);
     let content_hash = digest::short(format!("{glue}{wasm_hash}").as_bytes());
@@ -84,7 +87,12 @@ pub fn fingerprint(dir: &Path, bundle: Bundle) -> Result<Script> {
 
     fs::remove_dir_all(build_dir)
         .with_context(|| format!("{} could not be removed", build_dir.display()))?;
-    Ok(Script { integrity: digest::sha256(script.as_bytes()), wasm_integrity: wasm_hash, file })
+    Ok(Script {
+        integrity: digest::sha256(script.as_bytes()),
+        wasm_integrity: wasm_hash,
+        file,
+        chunks,
+    })
 }
 
 /// Returns a script that verifies the bundle's hash and starts it, reusing the page's request if

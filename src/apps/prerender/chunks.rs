@@ -7,6 +7,7 @@
 //! checks for the text it expects, so that a change in either tool fails the build instead of
 //! failing in the browser.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, bail};
@@ -35,6 +36,9 @@ const SHARED_PREFIX: &str = "chunk_";
 
 /// The functions of the JS glue that the merged script calls.
 const GLUE_FUNCTIONS: [&str; 2] = ["__wbg_init", "initSync"];
+
+/// The files that each split point loads, including shared ones, by the name of its chunk.
+pub type ChunkFiles = BTreeMap<String, Vec<String>>;
 
 /// The JavaScript snippets that differ between split bundles.
 #[derive(Clone, Copy, Debug)]
@@ -103,7 +107,7 @@ const fetchChunk = (name) => {
 ";
 
 /// Returns the JS glue merged with a chunk loader that checks each chunk's integrity. Moves the
-/// chunks from `from` to `to` and gives them content-hashed names.
+/// chunks from `from` to `to` and gives them content-hashed names, which it also returns.
 ///
 /// # Errors
 /// Returns an error if a file is missing or isn't in the expected format.
@@ -113,20 +117,26 @@ pub fn link(
     from: &Path,
     to: &Path,
     glue: &str,
-) -> Result<String> {
+) -> Result<(String, ChunkFiles)> {
     if glue.contains(LOADER) {
-        return merge_modules(glue, &fingerprint_chunks(bundle, config, from, to)?);
+        let (loader, files) = fingerprint_chunks(bundle, config, from, to)?;
+        return Ok((merge_modules(glue, &loader)?, files));
     }
     if from.join(LOADER).exists() {
         bail!("the {bundle} bundle is split, but its glue doesn’t import {LOADER}");
     }
 
     // Trunk's build of the page bundle has no chunks.
-    merge_modules(glue, "")
+    Ok((merge_modules(glue, "")?, ChunkFiles::new()))
 }
 
 /// Gives the chunks content-hashed names, and returns a loader that fetches them by those names.
-fn fingerprint_chunks(bundle: &str, config: ChunkConfig, from: &Path, to: &Path) -> Result<String> {
+fn fingerprint_chunks(
+    bundle: &str,
+    config: ChunkConfig,
+    from: &Path,
+    to: &Path,
+) -> Result<(String, ChunkFiles)> {
     let source = read_text(&from.join(LOADER))?;
     check_loader(&source)?;
     // `fetchChunk` resolves to verified bytes instead of a response.
@@ -135,6 +145,7 @@ fn fingerprint_chunks(bundle: &str, config: ChunkConfig, from: &Path, to: &Path)
     let mut loader = String::new();
     let mut files = String::new();
     let mut groups = String::new();
+    let mut files_by_user = ChunkFiles::new();
     let mut shared_count = 0;
     let mut rest = source.as_str();
     while let Some((before, call)) = rest.split_once(FETCH_PREFIX) {
@@ -142,14 +153,16 @@ fn fingerprint_chunks(bundle: &str, config: ChunkConfig, from: &Path, to: &Path)
             .split_once(FETCH_SUFFIX)
             .with_context(|| format!("{LOADER} fetches a chunk in an unrecognized way"))?;
 
-        let chunk = if stem.starts_with(SHARED_PREFIX) {
+        let (chunk, users) = if stem.starts_with(SHARED_PREFIX) {
             // The tool's own numbers change whenever a lab is added.
             shared_count += 1;
             let chunk = format!("shared{shared_count}");
-            groups += &format!("\"{chunk}\": {:?},", shared_chunk_users(before)?);
-            chunk
+            let users = shared_chunk_users(before)?;
+            groups += &format!("\"{chunk}\": {users:?},");
+            (chunk, users)
         } else if stem.starts_with(SPLIT_PREFIX) {
-            stem.trim_start_matches(SPLIT_PREFIX).replace('_', "-")
+            let chunk = stem.trim_start_matches(SPLIT_PREFIX).replace('_', "-");
+            (chunk.clone(), vec![chunk])
         } else {
             bail!("{LOADER} fetches an unrecognized kind of chunk: {stem}");
         };
@@ -158,6 +171,9 @@ fn fingerprint_chunks(bundle: &str, config: ChunkConfig, from: &Path, to: &Path)
         let bytes = read(&old_path)?;
         let name = format!("{bundle}-{chunk}-{}.wasm", digest::short(&bytes));
         rename(&old_path, &to.join(&name))?;
+        for user in users {
+            files_by_user.entry(user).or_default().push(name.clone());
+        }
 
         let hash = digest::sha256(&bytes);
         files += &format!("\n  \"{chunk}\": [\"{name}\", \"{hash}\"],");
@@ -165,7 +181,7 @@ fn fingerprint_chunks(bundle: &str, config: ChunkConfig, from: &Path, to: &Path)
         rest = after;
     }
 
-    Ok(format!("{}{loader}{rest}", preamble(config, &files, &groups)))
+    Ok((format!("{}{loader}{rest}", preamble(config, &files, &groups)), files_by_user))
 }
 
 /// Checks that the loader fetches and instantiates every chunk with the calls that get rewritten.
@@ -285,13 +301,14 @@ mod tests {
         fs::write(dir.join(LOADER), LOADER_TEXT).unwrap();
         fs::write(dir.join("split_hash_ring.wasm"), b"ring").unwrap();
 
-        let script = link("labs", LAB_CHUNKS, &dir, &dir, GLUE).unwrap();
+        let (script, files) = link("labs", LAB_CHUNKS, &dir, &dir, GLUE).unwrap();
 
         let name = format!("labs-hash-ring-{}.wasm", digest::short(b"ring"));
         let file = format!("\"hash-ring\": [\"{name}\", \"{}\"],", digest::sha256(b"ring"));
         assert!(script.contains(&file), "{script}");
         assert!(script.contains("const src = fetchChunk(\"hash-ring\");"), "{script}");
         assert!(script.contains("WebAssembly.instantiate(await src, imports)"), "{script}");
+        assert_eq!(files["hash-ring"], [name.as_str()]);
         assert_eq!(fs::read(dir.join(name)).unwrap(), b"ring");
         assert!(script.contains("\nparts.__wasm_split_load_hash_ring = wrap"));
         assert!(script.contains("\nconst import1 = parts;\n"), "{script}");

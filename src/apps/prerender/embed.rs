@@ -56,6 +56,7 @@ mod tests {
             file: "labs-1.js".into(),
             integrity: "sha256-1".into(),
             wasm_integrity: "sha256-2".into(),
+            chunks: crate::chunks::ChunkFiles::new(),
         }
     }
 

@@ -1,13 +1,17 @@
 //! Generates the service worker, which lists the hash and size of every file.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::{fs, io};
 
 use anyhow::{Context as _, Result};
+use hb_book::html;
+use hb_components::site::lab_loader::{FIGURE_ATTR, LAB_ATTR, TASKS_ATTR};
+use hb_lab_runtime::render::editor_views;
 use serde_json::json;
 use walkdir::WalkDir;
 
+use crate::chunks::ChunkFiles;
 use crate::digest;
 use crate::site::write_atomic;
 
@@ -43,6 +47,25 @@ pub fn write(dir: &Path, mode: BuildMode) -> Result<()> {
     let files = manifest(dir).with_context(|| dir.display().to_string())?;
     let script = include_str!("js/service_worker.js");
     write_atomic(dir, WORKER, script.replace("/* files */", &json!(files).to_string()))
+}
+
+/// Returns the files of the editors that a page's workbench or figures can show. A page loads them
+/// on demand, so they must be listed to be saved with it.
+pub(crate) fn editor_files<'a>(page: &str, chunks: &'a ChunkFiles) -> BTreeSet<&'a str> {
+    let mut files = BTreeSet::new();
+    for kind in [TASKS_ATTR, FIGURE_ATTR] {
+        for lab in BTreeSet::from_iter(html::attributes(page, &format!("[{kind}]"), LAB_ATTR)) {
+            let selector = format!("[{kind}][{LAB_ATTR}='{lab}'] [data-view]");
+            let views = html::attributes(page, &selector, "data-view");
+
+            let editors = editor_views(&lab).into_iter();
+            let used = editors.filter(|(id, _)| views.iter().any(|view| view == id));
+            files.extend(
+                used.filter_map(|(_, name)| chunks.get(&name)).flatten().map(String::as_str),
+            );
+        }
+    }
+    files
 }
 
 /// Returns each file's hash and size by URL path. An `index.html` is listed as its directory.
@@ -96,6 +119,20 @@ mod tests {
             manifest_of("lists", &files).unwrap(),
             json!({ "": entry, "about/": entry, "data/a.json": entry })
         );
+    }
+
+    #[test]
+    fn saves_the_editors_of_workbenches_and_figures_but_not_lessons() {
+        let chunks = ChunkFiles::from([("key-counts".into(), vec!["own".into(), "shared".into()])]);
+        let files = |kind: &str, view: &str| {
+            let page = format!("<div {kind} data-lab=hash-ring><p data-view={view}></p></div>");
+            Vec::from_iter(editor_files(&page, &chunks))
+        };
+
+        assert_eq!(files(TASKS_ATTR, "schemes"), ["own", "shared"]);
+        assert_eq!(files(FIGURE_ATTR, "loads"), ["own", "shared"]);
+        assert_eq!(files(FIGURE_ATTR, "scene"), [""; 0]);
+        assert_eq!(files("data-lesson", "loads"), [""; 0]);
     }
 
     #[test]

@@ -26,7 +26,7 @@ use crate::dependencies::Dependency;
 use crate::document::{Parts, Shell, with_meta};
 use crate::headers::headers;
 use crate::labs::RenderCache;
-use crate::offline::BuildMode;
+use crate::offline::{BuildMode, editor_files};
 use crate::parallel::par_try_for_each;
 use crate::preview_images::PreviewImages;
 use crate::site_url::{SiteUrl, preview_tags, robots_txt};
@@ -198,7 +198,7 @@ impl Pages<'_> {
         let parts = Parts {
             styles: self.styles.html(),
             head_end: bootstrap.unwrap_or_default(),
-            ..self.common_parts(head, &head.path)
+            ..self.common_parts(head, &head.path, &html)
         };
         self.write_document(head, &shell.document(head, &parts, &html, &data))
     }
@@ -242,7 +242,7 @@ impl Pages<'_> {
         let parts = Parts {
             styles: self.styles.static_html(),
             head_end: maud::html! { @if !style.is_empty() { style { (PreEscaped(style)) } } },
-            ..self.common_parts(head, preview_path)
+            ..self.common_parts(head, preview_path, html)
         };
         self.write_document(head, &self.site.shell.static_document(head, &parts, html))
     }
@@ -254,11 +254,15 @@ impl Pages<'_> {
     }
 
     /// Returns the scripts and the link preview, which every kind of page has.
-    fn common_parts(&self, head: &PageMeta, preview_path: &str) -> Parts {
+    fn common_parts(&self, head: &PageMeta, preview_path: &str, html: &str) -> Parts {
         let image = self.previews.for_path(preview_path);
         let (offline_files, body_end) = match self.site.mode {
             BuildMode::Release => {
-                (Some(data::files_for(&self.book, &head.path)), Markup::default())
+                let mut files = data::files_for(&self.book, &head.path);
+                if let Some(bundles) = &self.site.bundles {
+                    files.extend(editor_files(html, &bundles.labs.chunks));
+                }
+                (Some(files), Markup::default())
             }
             BuildMode::Dev => (None, live_reload::script()),
         };

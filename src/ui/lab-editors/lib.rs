@@ -50,6 +50,14 @@ macro_rules! find_editor {
                 $(Editor::$editor => $module::open,)+
             }
         }
+
+        /// Returns the name of an editor's chunk, such as `key-counts`.
+        pub fn chunk_name(editor: Editor) -> String {
+            let module = match editor {
+                $(Editor::$editor => stringify!($module),)+
+            };
+            module.replace('_', "-")
+        }
     };
 }
 

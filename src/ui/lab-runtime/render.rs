@@ -19,6 +19,8 @@ use hb_components::panels::guide::EmbeddedTasks;
 use hb_components::player::figure_config::Figure;
 #[cfg(feature = "ssr")]
 use hb_components::widgets::visualizations::VisualizationOnly;
+#[cfg(feature = "ssr")]
+use hb_lab_views::Body;
 use hb_lab_views::Playable;
 use hb_labs::NAMES;
 
@@ -70,6 +72,18 @@ fn view_by_id(lab: &str, run: &str, presentation: Presentation, caption: AnyView
         provide_context(InitialEditor(editor, hb_lab_editors::find(editor)));
     }
     view(playable, run, presentation, caption)
+}
+
+/// Returns the ID of each view of a lab that an editor draws, and the name of that editor's chunk.
+#[cfg(feature = "ssr")]
+#[must_use]
+pub fn editor_views(lab: &str) -> Vec<(&'static str, String)> {
+    let playable = hb_labs::PLAYABLE.iter().find(|playable| playable.lab.id == lab);
+    let views = playable.into_iter().flat_map(|playable| (playable.views)().all);
+    Vec::from_iter(views.filter_map(|view| match view.body {
+        Body::Editor(editor) => Some((view.id, hb_lab_editors::chunk_name(editor))),
+        Body::Picture(_) | Body::Tables(_) => None,
+    }))
 }
 
 /// Prerenders a figure in the initial state of its run. `page` is the containing page's path from

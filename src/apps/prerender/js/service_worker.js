@@ -129,8 +129,8 @@ function sharedChunksToUpdate(keys) {
   });
 }
 
-// Returns the data files that head_script.rs lists in a saved page. They may be new in this release.
-async function dataFiles(page) {
+// Returns the files that head_script.rs lists in a saved page. They may be new in this release.
+async function listedFiles(page) {
   const html = await (await readPage(page))?.text();
   const listed = html?.match(/<meta name="offline" content="([^"]+)"/)?.[1].split(" ") ?? [];
   return listed.filter((path) => FILES.has(path));
@@ -157,7 +157,7 @@ async function install() {
       await saveInBatches(BOOK);
     } else {
       await saveInBatches(sharedChunksToUpdate(keys));
-      for (const page of savedPaths.filter(isPage)) await saveInBatches(await dataFiles(page));
+      for (const page of savedPaths.filter(isPage)) await saveInBatches(await listedFiles(page));
     }
   } catch (error) {
     // After any other failure, the next attempt resumes from these files.
@@ -279,10 +279,16 @@ const COMMANDS = {
   },
 };
 
+// Reads each page's list here, because head.js sees only the list of the page that was loaded first.
+async function saveUsed(paths) {
+  await save(paths).catch(ignore);
+  for (const page of paths.filter(isPage)) await save(await listedFiles(page));
+}
+
 addEventListener("message", (event) => {
   const { data, source } = event;
   // head.js sends the URLs that its page has used.
-  if (Array.isArray(data)) event.waitUntil(save(currentPaths(data)).catch(ignore));
+  if (Array.isArray(data)) event.waitUntil(saveUsed(currentPaths(data)).catch(ignore));
   else if (Object.hasOwn(COMMANDS, data)) event.waitUntil(runCommand(data, source));
 });
 
