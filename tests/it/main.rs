@@ -14,6 +14,7 @@ mod components;
 mod content;
 mod course;
 mod design_pages;
+mod editors;
 mod flashcards;
 mod fuzz;
 mod hub;
