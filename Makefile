@@ -12,13 +12,13 @@ XTASK = @cargo xtask
 endif
 
 .NOTPARALLEL:
-.PHONY: help setup serve dev dist release check stills test test-firefox test-hosts test-listings test-mutants test-postgres test-release ci unit browser corpus lint fmt doc fuzz bench bench-pages clean
+.PHONY: help setup serve dev dist release check stills test test-experiments test-firefox test-hosts test-listings test-mutants test-postgres test-release ci unit browser corpus lint fmt doc fuzz bench bench-pages clean
 
 # These are run again after every edit.
 dev stills: export CARGO_INCREMENTAL = 1
 
 help: ## list the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' Makefile
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
 
 serve: ## build the book and serve it (PORT=8080; LAN=1 for other devices)
 	$(XTASK) serve "$(PORT)" "$(LAN)"
@@ -50,6 +50,9 @@ browser: ## run the browser journeys, or the browser tests that match FILTER=nam
 test-listings: ## run the tests of the Python listings in the chapters
 	$(XTASK) test-listings
 
+test-experiments: ## run the experiments on real etcd, PostgreSQL, and Redis servers
+	$(XTASK) test-experiments
+
 test-mutants: ## check that the coding exercises catch mutants of their solutions
 	$(XTASK) test-mutants
 
@@ -68,7 +71,7 @@ corpus: ## run the tests that need third-party data (CORPUS=dir)
 test-release: ## build the release, and run every browser test on it
 	$(XTASK) test-release
 
-ci: test ## also run the lints, the slow tests, and the host and Firefox tests (CORPUS=dir)
+ci: test ## also run the lints, the slow tests, the experiments, and the host and Firefox tests (CORPUS=dir)
 	$(XTASK) ci $(if $(CORPUS),"$(CORPUS)")
 
 lint: ## check formatting and run Clippy

@@ -22,6 +22,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/setup
+      - run: sudo apt-get update && sudo apt-get install --yes etcd-server etcd-client redis-server
       # The runner image already has Chrome and ChromeDriver.
       - run: make ci
 

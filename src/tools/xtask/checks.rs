@@ -26,7 +26,7 @@ const RELEASE_SEEDS: &str = "0..30";
 const QUICK_JOURNEYS: &str = "tests/browser/quick.txt";
 
 const LEFT_TO_CI: &str = "the native tests marked as slow, the other journeys and page templates, \
-    the corpus, formatting, Clippy, rustdoc, web servers, and Firefox (make ci)";
+    the corpus, formatting, Clippy, rustdoc, web servers, Firefox, and the experiments (make ci)";
 const LEFT_TO_RELEASE: &str =
     "the extended browser tests, WebKit, size budgets, and more random runs (make test-release)";
 const LEFT_TO_OTHERS: &str =
@@ -59,6 +59,12 @@ pub fn ci(corpus_dir: Option<&Path>) -> Result<()> {
         ("Firefox", &|| firefox(Profile::Local)),
     ];
     let mut left_out = vec![LEFT_TO_RELEASE, LEFT_TO_OTHERS];
+
+    if cfg!(target_os = "linux") {
+        checks.push(("Experiments", &experiments));
+    } else {
+        left_out.push("the experiments, whose test needs Linux");
+    }
 
     let corpus_tests = corpus_dir.map(|dir| move || corpus(dir));
     match &corpus_tests {
@@ -204,6 +210,20 @@ pub fn listings() -> Result<()> {
     let sh = shell()?;
     let test = cmd!(sh, "python3 -B -m unittest discover -s tests/listings");
     Ok(test.env("PYTHONPATH", "content/listings").run()?)
+}
+
+/// Tests the experiments' runner, and then runs their pages on real servers.
+pub fn experiments() -> Result<()> {
+    ensure!(
+        cfg!(target_os = "linux"),
+        "this test finds stray processes in /proc, so it needs Linux"
+    );
+    setup::system::python()?;
+    setup::system::experiment_servers()?;
+
+    let sh = shell()?;
+    cmd!(sh, "python3 -B -m unittest discover -s tests/experiments").run()?;
+    Ok(cmd!(sh, "python3 -B tests/experiments/run.py").run()?)
 }
 
 /// Runs each coding exercise's tests on every mutant of its solutions.

@@ -61,6 +61,7 @@ fn run(args: &[&str]) -> Result<()> {
                 .with_context(|| format!("SEED must be a nonnegative integer, not `{seed}`"))?,
         ),
         ["test-firefox"] => checks::firefox(Profile::Local),
+        ["test-experiments"] => checks::experiments(),
         ["test-listings"] => checks::listings(),
         ["test-mutants"] => checks::mutants(),
         ["fmt"] => checks::format(),

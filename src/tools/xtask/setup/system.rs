@@ -131,8 +131,8 @@ pub fn python() -> Result<()> {
     install("This task needs Python 3", &["python3"], "brew install python")
 }
 
-/// Returns the directory of PostgreSQL's server programs (`$PG_BIN`, if set). It is never installed
-/// automatically, because Debian's package also starts a permanent server.
+/// Returns the directory of PostgreSQL's server programs (`$PG_BIN`, if set). This doesn't
+/// install them, because Debian's package also sets up a permanent server.
 pub fn postgres() -> Result<PathBuf> {
     let initdb = match env::var_os("PG_BIN") {
         Some(dir) => Some(PathBuf::from(dir).join("initdb")),
@@ -152,6 +152,24 @@ pub fn postgres() -> Result<PathBuf> {
     brew install postgresql
     conda install -c conda-forge postgresql",
     )
+}
+
+/// Makes sure etcd, PostgreSQL, Redis, and the programs that their cluster scripts use exist.
+pub fn experiment_servers() -> Result<()> {
+    let packages = [
+        ("etcd-server", on_path("etcd")),
+        ("etcd-client", on_path("etcdctl")),
+        ("postgresql", postgres().is_ok() && on_path("psql")),
+        ("redis-server", on_path("redis-server")),
+        ("curl", on_path("curl")),
+        ("procps", on_path("pkill")),
+    ];
+    let missing = packages.into_iter().filter(|(_, is_installed)| !is_installed);
+    let missing = Vec::from_iter(missing.map(|(package, _)| package));
+    if missing.is_empty() {
+        return Ok(());
+    }
+    apt_install("The experiments need etcd, PostgreSQL, and Redis", &missing)
 }
 
 fn is_root() -> bool {
@@ -185,8 +203,9 @@ pub fn apt_install(reason: &str, packages: &[&str]) -> Result<()> {
     };
 
     let sh = shell()?;
+    // In offline mode, systemctl ignores a package's request to start its service.
     let apt_get = || {
-        cmd!(sh, "env {prefix...} env DEBIAN_FRONTEND=noninteractive apt-get")
+        cmd!(sh, "env {prefix...} env DEBIAN_FRONTEND=noninteractive SYSTEMD_OFFLINE=1 apt-get")
             .args(["-o", "DPkg::Lock::Timeout=300"])
     };
 
