@@ -31,6 +31,8 @@ fn links_to_everything_on_replication() {
         &question_list::topic_url("replication"),
         &question_list::scenarios_url("replication"),
         "walkthrough/key-value-store/",
+        "experiment/postgres-standby/",
+        "experiment/redis-failover/",
         "code/register/",
         "chapter/replication/#at-a-glance",
     ] {

@@ -14,7 +14,7 @@ use crate::digest;
 use crate::offline::BuildMode;
 use crate::site::write_atomic;
 
-/// Writes the data files that the app fetches.
+/// Writes the data files that the app fetches, and the scripts that readers download.
 ///
 /// # Errors
 /// Returns an error if a file can't be serialized or written.
@@ -25,6 +25,9 @@ pub fn write_data(book: &Book, dir: &Path) -> Result<()> {
     }
     for page in book.all_pages() {
         write_atomic(dir, &page.card.data, json(page)?)?;
+    }
+    for (url, script) in &book.cluster_scripts {
+        write_atomic(dir, url, script)?;
     }
     for (problem, interview) in book.curriculum.problems.iter().zip(&book.interviews) {
         write_atomic(dir, &problem.data, json(interview)?)?;
@@ -79,6 +82,10 @@ pub fn assign_file_names(book: &mut Book, mode: BuildMode) -> Result<()> {
     for page in &mut book.exercises {
         page.card.data = file_name(&format!("exercise-{}", page.card.slug), &|| json(&*page))?;
         book.contents.exercises.push(page.card.clone());
+    }
+    for page in book.experiments.iter_mut().map(|experiment| &mut experiment.page) {
+        page.card.data = file_name(&format!("experiment-{}", page.card.slug), &|| json(&*page))?;
+        book.contents.experiments.push(page.card.clone());
     }
     for page in book.worked_designs.iter_mut().map(|worked_design| &mut worked_design.page) {
         page.card.data = file_name(&format!("walkthrough-{}", page.card.slug), &|| json(&*page))?;
@@ -142,7 +149,7 @@ fn app_page_documents() -> impl Iterator<Item = Document> {
 }
 
 /// Returns the data files that the page at `path` needs offline: those that client-side navigation
-/// fetches in place of its HTML, and the answers that load when a question is opened.
+/// fetches in place of its HTML, the answers to its questions, and an experiment's script.
 pub fn files_for<'a>(book: &'a Book, path: &str) -> Vec<&'a str> {
     let contents = &book.contents;
     let chapter = |slug: &str| contents.chapters.iter().find(|card| card.slug == slug);
@@ -169,6 +176,12 @@ pub fn files_for<'a>(book: &'a Book, path: &str) -> Vec<&'a str> {
         ("design", id) if !id.is_empty() => Vec::from_iter(page(&contents.designs, id)),
         ("code", id) if !id.is_empty() => Vec::from_iter(page(&contents.exercises, id)),
         ("walkthrough", slug) => Vec::from_iter(page(&contents.worked_designs, slug)),
+        ("experiment", slug) => {
+            let experiment =
+                book.experiments.iter().find(|experiment| experiment.page.card.slug == slug);
+            let script = experiment.map(|experiment| experiment.script_url.as_str());
+            page(&contents.experiments, slug).into_iter().chain(script).collect()
+        }
         ("lesson", slug) => Vec::from_iter(page(&contents.lessons, slug)),
         ("lab", slug) => Vec::from_iter(page(&contents.labs, slug)),
         (slug, _) => Vec::from_iter(page(&contents.pages, slug)),
@@ -195,6 +208,9 @@ fn page_content(book: &Book, path: &str) -> PageContent {
         Some(("code", id)) => find_page(&book.exercises, id),
         Some(("walkthrough", slug)) => {
             find_page(book.worked_designs.iter().map(|design| &design.page), slug)
+        }
+        Some(("experiment", slug)) => {
+            find_page(book.experiments.iter().map(|experiment| &experiment.page), slug)
         }
         Some(("lesson", slug)) => find_page(&book.lessons, slug),
         Some(("lab", lab)) => find_page(&book.labs, lab),

@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use anyhow::{Result, bail};
 use hb_book::{Book, Chapter, ChapterCard, LiveFigure, Markup, Page, PageCard, Segment, html};
+use hb_components::layout::lesson::LessonStart;
 use hb_components::player::figure_config::Figure;
 use hb_components::site::run_url::lab_url;
 use hb_lab_runtime::render;
@@ -17,7 +18,7 @@ use hb_sim::lesson::{Script, Tasks};
 use maud::PreEscaped;
 
 use crate::parallel::par_try_for_each;
-use crate::{home, lab_index, lessons, tasks, worked_designs};
+use crate::{experiments, home, lab_index, lessons, tasks, worked_designs};
 
 /// Rendered lab HTML, keyed by its inputs so that watch mode never renders the same lab twice.
 #[derive(Debug, Default)]
@@ -33,6 +34,7 @@ impl RenderCache {
     /// run contradicts its lesson, task, or worked design.
     pub fn render_labs(&self, book: &mut Book) -> Result<()> {
         self.render_worked_designs(book)?;
+        self.render_experiments(book)?;
         self.render_chapter_figures(book)?;
         self.render_home_figures(book)?;
         self.render_answers(book)?;
@@ -112,17 +114,35 @@ impl RenderCache {
 
     /// Renders the lessons' pages. The workbenches must have been rendered.
     fn render_lessons(&self, book: &mut Book, scripts: &[Script]) -> Result<()> {
-        book.lessons = scripts.iter().map(lessons::blank_page).collect();
-        par_try_for_each(book.lessons.iter_mut().zip(scripts), |(page, script)| {
+        let mut pages: Vec<Page> = scripts.iter().map(lessons::blank_page).collect();
+        par_try_for_each(pages.iter_mut().zip(scripts), |(page, script)| {
             let lab = &script.lesson.lab;
             let Some(workbench) = book.labs.iter().find(|page| page.card.slug == *lab) else {
                 bail!("a lesson is about the unknown lab `{lab}`");
             };
 
-            let html = self.get_or_render(format!("{script:?}"), || {
-                lessons::page(script.clone(), workbench.text.as_str())
+            let experiments = experiments::links_from(&script.slug, book);
+            let start = LessonStart { script: script.clone(), experiments };
+            let html = self.get_or_render(format!("{start:?}"), || {
+                lessons::page(start, workbench.text.as_str())
             })?;
             page.text = Markup(Some(html));
+            Ok(())
+        })?;
+        book.lessons = pages;
+        Ok(())
+    }
+
+    /// Renders the experiments' figures, and then their pages.
+    fn render_experiments(&self, book: &mut Book) -> Result<()> {
+        par_try_for_each(book.experiments.iter_mut(), |experiment| {
+            let url = experiment.url();
+            for segment in &mut experiment.segments {
+                if let Segment::Live(figure) = segment {
+                    self.render_figure(figure, &url)?;
+                }
+            }
+            experiment.page.text = Markup(Some(experiments::text(experiment)));
             Ok(())
         })
     }

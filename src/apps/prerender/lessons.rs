@@ -2,7 +2,7 @@
 
 use anyhow::{Context as _, Result, bail};
 use hb_book::{Book, Markup, Page, Problem, QuestionKind};
-use hb_components::layout::lesson::InitialStep;
+use hb_components::layout::lesson::{InitialStep, LessonStart};
 use hb_components::site::run_url::lesson_url;
 use hb_lab_runtime::render;
 use hb_labs::LABS;
@@ -83,7 +83,8 @@ pub fn blank_page(Script { slug, lesson, .. }: &Script) -> Page {
 
 /// Runs a lesson's steps, and renders its page if their claims hold. `workbench` is the HTML of
 /// its lab's page, which names every visualization.
-pub(crate) fn page(mut script: Script, workbench: &str) -> Result<String> {
+pub(crate) fn page(mut start: LessonStart, workbench: &str) -> Result<String> {
+    let script = &mut start.script;
     let lab = hb_labs::lab(&script.lesson.lab).context("the lesson has no lab")?;
 
     let mut problems = script.lesson.check(lab);
@@ -97,7 +98,8 @@ pub(crate) fn page(mut script: Script, workbench: &str) -> Result<String> {
         bail!(lines.collect::<Vec<_>>().join("\n"));
     }
 
-    let json = crate::data::json(&script)?;
+    let json = crate::data::json(&start)?;
+    let script = start.script;
     let html = render::lesson_html(lab.id, &json, InitialStep(0), &lesson_url(&script.slug));
     Ok(text::lesson(lab.id, &json, &Markup(Some(html))) + &transcript(&script.lesson))
 }

@@ -17,6 +17,7 @@ mod digest;
 mod document;
 mod embed;
 mod exercises;
+mod experiments;
 mod head_script;
 mod headers;
 mod home;

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
-use hb_components::layout::lesson::InitialStep;
+use hb_components::layout::lesson::{InitialStep, LessonStart};
 use hb_lab_runtime::render;
 use hb_sim::lesson::{Lesson, Script, Step};
 use maud::{DOCTYPE, PreEscaped, html};
@@ -58,7 +58,7 @@ pub fn write_stills(slug: &str, dir: &Path) -> Result<()> {
             }
             shown.run = run;
 
-            let json = crate::data::json(&script)?;
+            let json = crate::data::json(&LessonStart { script, experiments: Vec::new() })?;
             let body = render::lesson_html(lab.id, &json, InitialStep(index), "");
             let file = format!("{}-{name}.html", index + 1);
             write_atomic(dir, &file, page(&body, &styles))?;

@@ -61,8 +61,8 @@ mod skeleton;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use compile::{
-    Book, Catalog, CatalogError, Difficulty, Files, LabInfo, Problem, WorkedDesign, build,
-    section_minutes,
+    Book, Catalog, CatalogError, Difficulty, Experiment, Files, LabInfo, Problem, WorkedDesign,
+    build, section_minutes,
 };
 pub use course::{Activity, Course, Courses, ItemKind, LiveScene, Script, Week, WeekItem};
 pub use curriculum::{
@@ -79,6 +79,6 @@ pub use model::{
     Card, CardFace, Chapter, ChapterCard, Contents, Exercise, FollowUp, GlossaryEntry, Heading,
     LabBlock, Level, LiveFigure, Markup, Page, PageCard, Part, Predict, PredictOption,
     Prerequisite, Question, QuestionCard, QuestionKind, QuestionList, Quiz, QuizOption, Segment,
-    SimulationFigure, Source, word_count,
+    SimulationFigure, Source, experiment_url, word_count,
 };
 pub use session::{AgendaItem, Prompt, Session, Slide, Subject, describe_missing};

@@ -29,6 +29,8 @@ pub struct Contents {
     pub exercises: Vec<PageCard>,
     /// The worked designs, each at `walkthrough/<slug>/`. Filled in by the prerenderer.
     pub worked_designs: Vec<PageCard>,
+    /// The experiments, each at its [`experiment_url`]. Filled in by the prerenderer.
+    pub experiments: Vec<PageCard>,
     /// The figures in the home page's tabs, each with its lab's ID as its slug. Filled in by the
     /// prerenderer.
     pub home_figures: Vec<PageCard>,
@@ -74,6 +76,12 @@ pub struct Page {
     pub text: Markup,
     /// The cited sources, numbered in citation order.
     pub sources: Vec<Source>,
+}
+
+/// Returns an experiment's URL, relative to the site root.
+#[must_use]
+pub fn experiment_url(slug: &str) -> String {
+    format!("experiment/{slug}/")
 }
 
 /// A part of the book.

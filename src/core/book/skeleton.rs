@@ -44,6 +44,7 @@ impl Contents {
             designs: self.designs.iter().map(PageCard::skeleton).collect(),
             exercises: self.exercises.iter().map(PageCard::skeleton).collect(),
             worked_designs: self.worked_designs.iter().map(PageCard::skeleton).collect(),
+            experiments: self.experiments.iter().map(PageCard::skeleton).collect(),
             lessons: self.lessons.iter().map(PageCard::skeleton).collect(),
             labs: self.labs.iter().map(PageCard::skeleton).collect(),
             ..self.clone()

@@ -8,6 +8,7 @@ use leptos_router::{StaticSegment, path};
 use crate::about::AboutPage;
 use crate::chapter::ChapterPage;
 use crate::design::{DesignPage, WorkedDesignPage};
+use crate::experiment::ExperimentPage;
 use crate::glossary::GlossaryPage;
 use crate::home::HomePage;
 use crate::lab::{ExercisePage, LabPage, LessonPage};
@@ -112,6 +113,7 @@ pub fn App(
                         <Route path=path!("/design/:id") view=DesignPage />
                         <Route path=path!("/code/:id") view=ExercisePage />
                         <Route path=path!("/walkthrough/:id") view=WorkedDesignPage />
+                        <Route path=path!("/experiment/:id") view=ExperimentPage />
                         <Route path=path!("/:id") view=ReferencePage />
                     </FlatRoutes>
                 </HydrationBoundary>

@@ -35,12 +35,13 @@ pub fn all_pages(
         page(&format!("/chapter/{}/", card.slug), page_title(&card.title), &card.description)
     }));
 
-    let kinds: [(&[PageCard], UrlFn); 6] = [
+    let kinds: [(&[PageCard], UrlFn); 7] = [
         (&contents.labs, lab_url),
         (&contents.lessons, lesson_url),
         (&contents.designs, design_url),
         (&contents.exercises, exercise_url),
         (&contents.worked_designs, super::design::worked_design_url),
+        (&contents.experiments, hb_book::experiment_url),
         (&contents.pages, |slug| format!("{slug}/")),
     ];
     for (cards, url) in kinds {

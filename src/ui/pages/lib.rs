@@ -42,6 +42,7 @@ pub mod calendar;
 pub mod chapter;
 mod copy_math;
 pub mod design;
+mod experiment;
 pub mod flashcards;
 mod form;
 pub mod glossary;

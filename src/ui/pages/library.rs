@@ -315,6 +315,12 @@ impl Library {
         self.page_among(&self.contents.worked_designs, slug)
     }
 
+    /// Like [`Library::chapter`], for an experiment.
+    #[must_use]
+    pub fn experiment(&self, slug: &str) -> Option<LoadState<Page>> {
+        self.page_among(&self.contents.experiments, slug)
+    }
+
     /// Like [`Library::chapter`], for a lesson.
     #[must_use]
     pub fn lesson(&self, slug: &str) -> Option<LoadState<Page>> {

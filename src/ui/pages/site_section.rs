@@ -9,7 +9,7 @@ pub enum SiteSection {
     Chapters,
     /// The interview questions.
     Questions,
-    /// The labs and their lessons.
+    /// The labs, their lessons, and the experiments on real systems.
     Labs,
     /// The worked designs, the design challenges, and the design sandbox.
     Designs,
@@ -40,7 +40,7 @@ impl SiteSection {
         match path.trim_start_matches('/').split('/').next()? {
             "chapter" => Some(Self::Chapters),
             "questions" | "question" => Some(Self::Questions),
-            "labs" | "lab" | "lesson" => Some(Self::Labs),
+            "labs" | "lab" | "lesson" | "experiment" => Some(Self::Labs),
             "design" | "walkthrough" => Some(Self::Designs),
             "code" => Some(Self::Coding),
             "practice" | "plan" | "interview" | "drill" | "review" => Some(Self::Practice),

@@ -5,6 +5,7 @@ pub mod coding;
 mod course;
 pub mod design_editor;
 mod everyday_use;
+mod experiment;
 mod home;
 mod hub;
 mod lab_cache;

@@ -5,9 +5,9 @@ use hb_sim::Lab;
 
 use crate::support::{lab, site};
 
-/// The pages that are the only one of their kind, one lesson, one design challenge, and one worked
-/// design.
-const SINGLETON_PAGES: [&str; 22] = [
+/// The pages that are the only one of their kind, one lesson, one design challenge, one worked
+/// design, and one experiment.
+const SINGLETON_PAGES: [&str; 23] = [
     "/",
     "/glossary/",
     "/questions/",
@@ -27,6 +27,7 @@ const SINGLETON_PAGES: [&str; 22] = [
     "/design/sandbox/",
     "/design/ticket-sale/",
     "/walkthrough/ticket-sale/",
+    "/experiment/postgres-standby/",
     "/your-data/",
     "/offline/",
     "/about/",

@@ -91,6 +91,8 @@ pub fn book() -> &'static Book {
         book.contents.exercises = cards(&book.exercises);
         book.contents.worked_designs =
             book.worked_designs.iter().map(|design| design.page.card.clone()).collect();
+        book.contents.experiments =
+            book.experiments.iter().map(|experiment| experiment.page.card.clone()).collect();
         book.contents.pages = cards(&book.pages);
 
         let lab_index = card(lab_index::SLUG, lab_index::TITLE, lab_index::DESCRIPTION);

@@ -190,7 +190,7 @@ impl Sweeper<'_> {
         self.session.set_viewport_width(1280).await;
         self.run_check((PageCheck::ObscuredControl, pointer::OBSCURED_CONTROLS)).await;
 
-        if ["/chapter/", "/lab/", "/walkthrough/"]
+        if ["/chapter/", "/lab/", "/walkthrough/", "/experiment/"]
             .iter()
             .any(|prefix| self.page.starts_with(prefix))
         {

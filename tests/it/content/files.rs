@@ -87,7 +87,8 @@ fn rejects_unexpected_files() {
         chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, \
         lessons/*.toml, tasks/*.toml, lab-flashcards/*.toml, courses/*.toml, worked-designs/*.md, \
         worked-design-simulations/*.toml, design-challenges/*.toml, exercises/*, \
-        example-designs/*, listings/*.py, figures/*.svg, and figures/*.toml";
+        example-designs/*, experiments/*.md, experiments/*.sh, listings/*.py, \
+        figures/*.svg, and figures/*.toml";
 
     check(
         &[("chapters/notes.txt", "", "‸x"), ("chapters/a.b.md", "", "‸x")],

@@ -33,13 +33,14 @@ const BUILT_IN_PAGES: [&str; 12] = [
 ];
 
 /// Slugs that standalone pages can't use because built-in pages and directories have them.
-const RESERVED_SLUGS: [&str; 20] = [
+const RESERVED_SLUGS: [&str; 21] = [
     "about",
     "chapter",
     "code",
     "data",
     "design",
     "drill",
+    "experiment",
     "glossary",
     "group",
     "interview",
@@ -61,7 +62,7 @@ const EXPECTED_FILES_HELP: &str = "content/ may contain book.toml, syllabus.toml
     sources.toml, chapters/*.md, questions/*.toml, formulas/*.toml, sources/*.toml, pages/*.md, \
     lessons/*.toml, tasks/*.toml, lab-flashcards/*.toml, courses/*.toml, worked-designs/*.md, \
     worked-design-simulations/*.toml, design-challenges/*.toml, exercises/*, example-designs/*, \
-    listings/*.py, figures/*.svg, and figures/*.toml";
+    experiments/*.md, experiments/*.sh, listings/*.py, figures/*.svg, and figures/*.toml";
 
 /// The content files, grouped by role.
 #[derive(Debug, Default)]
@@ -93,6 +94,10 @@ pub(super) struct ContentIndex<'a> {
     pub(super) worked_designs: BTreeMap<&'a str, &'a SourceFile>,
     /// The simulations files, by worked design. The prerenderer parses these too.
     pub(super) simulations: BTreeMap<&'a str, &'a SourceFile>,
+    /// The experiments, by slug.
+    pub(super) experiments: BTreeMap<&'a str, &'a SourceFile>,
+    /// The experiments' scripts, by file name.
+    pub(super) cluster_scripts: BTreeMap<&'a str, &'a SourceFile>,
     /// The question files, by chapter.
     pub(super) questions: BTreeMap<&'a str, &'a SourceFile>,
     /// The formula lists, by chapter.
@@ -167,6 +172,8 @@ impl<'a> ContentIndex<'a> {
             ("worked-design-simulations", Some((slug, "toml"))) => {
                 insert(&mut self.simulations, slug, file);
             }
+            ("experiments", Some((slug, "md"))) => insert(&mut self.experiments, slug, file),
+            ("experiments", Some((_, "sh"))) => insert(&mut self.cluster_scripts, name, file),
             ("lessons", Some((slug, "toml"))) => insert(&mut self.lessons, slug, file),
             ("tasks", Some((lab, "toml"))) => insert(&mut self.tasks, lab, file),
             ("lab-flashcards", Some((lab, "toml"))) => insert(&mut self.lab_flashcards, lab, file),
@@ -198,6 +205,8 @@ impl<'a> ContentIndex<'a> {
             &self.design_challenges,
             &self.exercises,
             &self.worked_designs,
+            &self.experiments,
+            &self.cluster_scripts,
             &self.lessons,
             &self.courses,
         ];
@@ -211,7 +220,7 @@ impl<'a> ContentIndex<'a> {
         }
     }
 
-    /// Checks that no page or worked design has a name that is already taken.
+    /// Checks that no page, worked design, or experiment has a name that is already taken.
     fn check_name_conflicts(&self, problems: &Problems) {
         for (name, file) in self.pages.iter().filter(|(name, _)| RESERVED_SLUGS.contains(name)) {
             let message = format!("the page name `{name}` is reserved");
@@ -219,10 +228,11 @@ impl<'a> ContentIndex<'a> {
             problems.report(start(file), message, help);
         }
 
-        for (slug, file) in &self.worked_designs {
+        for (slug, file) in self.worked_designs.iter().chain(&self.experiments) {
             if self.chapters.contains_key(slug)
                 || self.pages.contains_key(slug)
                 || RESERVED_SLUGS.contains(slug)
+                || (self.worked_designs.contains_key(slug) && self.experiments.contains_key(slug))
             {
                 let message = format!("a chapter or a page is also named `{slug}`");
                 let help = "rename the file, so that links to it are unambiguous";
@@ -305,6 +315,8 @@ impl<'a> ContentIndex<'a> {
             figures,
             diagrams,
             worked_designs: self.worked_designs.keys().copied().collect(),
+            experiments: self.experiments.keys().copied().collect(),
+            cluster_scripts: self.cluster_scripts.keys().copied().collect(),
             listings: listings.collect(),
             pages: self.pages.keys().copied().chain(BUILT_IN_PAGES).collect(),
             chapters,

@@ -30,6 +30,10 @@ pub(super) struct BuildContext<'a> {
     pub(super) pages: BTreeSet<&'a str>,
     /// The slugs of the worked designs.
     pub(super) worked_designs: BTreeSet<&'a str>,
+    /// The slugs of the experiments.
+    pub(super) experiments: BTreeSet<&'a str>,
+    /// The file names of the experiments' scripts.
+    pub(super) cluster_scripts: Vec<&'a str>,
     /// The IDs of the design challenges.
     pub(super) design_challenges: Vec<&'a str>,
     /// The IDs of the coding exercises.

@@ -1,7 +1,7 @@
 //! Fenced blocks: code, listings, interactive blocks, and generated blocks.
 
 use super::{
-    blocks, generated,
+    blocks, console, generated,
     highlight::{LANGUAGES, highlight},
     html::escape,
     markdown::{MarkdownKind, Renderer},
@@ -27,6 +27,13 @@ const WORKED_DESIGN_BLOCKS: [BlockKind; 3] = [
     BlockKind::Interactive(InteractiveKind::Simulation),
 ];
 
+/// The block types that are allowed in experiments.
+const EXPERIMENT_BLOCKS: [BlockKind; 3] = [
+    BlockKind::Console,
+    BlockKind::Interactive(InteractiveKind::Live),
+    BlockKind::Interactive(InteractiveKind::Quiz),
+];
+
 /// The generated block types, which are allowed on standalone pages.
 const PAGE_BLOCKS: [BlockKind; 4] = [
     BlockKind::Generated(GeneratedKind::CheatSheets),
@@ -38,6 +45,7 @@ const PAGE_BLOCKS: [BlockKind; 4] = [
 /// The type of a fenced block that isn't code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum BlockKind {
+    Console,
     Interactive(InteractiveKind),
     Generated(GeneratedKind),
 }
@@ -65,13 +73,18 @@ pub(super) enum GeneratedKind {
 impl BlockKind {
     /// Returns the block type with this keyword, wherever it may be allowed.
     fn from_keyword(keyword: &str) -> Option<Self> {
-        let mut kinds = CHAPTER_BLOCKS.into_iter().chain(WORKED_DESIGN_BLOCKS).chain(PAGE_BLOCKS);
+        let mut kinds = CHAPTER_BLOCKS
+            .into_iter()
+            .chain(WORKED_DESIGN_BLOCKS)
+            .chain(EXPERIMENT_BLOCKS)
+            .chain(PAGE_BLOCKS);
         kinds.find(|kind| kind.keyword() == keyword)
     }
 
     /// Returns the word that follows the opening fence.
     const fn keyword(self) -> &'static str {
         match self {
+            Self::Console => "console",
             Self::Interactive(InteractiveKind::Exercise) => "exercise",
             Self::Interactive(InteractiveKind::Lab) => "lab",
             Self::Interactive(InteractiveKind::Live) => "live",
@@ -86,7 +99,7 @@ impl BlockKind {
     }
 }
 
-/// An unparsed interactive or generated block.
+/// An unparsed block that isn't code.
 #[derive(Debug)]
 pub(super) struct Fence<'a> {
     /// The block type as written, for error messages.
@@ -181,23 +194,27 @@ impl<'a> Renderer<'_, 'a, '_> {
         (code, lines)
     }
 
-    /// Returns the interactive or generated block types that this kind of page allows.
+    /// Returns the block types that this kind of page allows.
     fn allowed_blocks(&self) -> &'static [BlockKind] {
         match self.writer.book {
             Some(_) => &PAGE_BLOCKS,
             None if self.writer.ctx.worked_designs.contains(self.writer.slug) => {
                 &WORKED_DESIGN_BLOCKS
             }
+            None if self.writer.ctx.experiments.contains(self.writer.slug) => &EXPERIMENT_BLOCKS,
             None => &CHAPTER_BLOCKS,
         }
     }
 
-    /// Renders a generated block, or ends the text segment and adds an interactive block.
+    /// Renders a static block, or ends the text segment and adds an interactive block.
     fn special_block(&mut self, block: BlockKind, fence: &Fence<'a>) {
         let is_top_level = self.kind == MarkdownKind::Chapter && self.open.is_empty();
         let is_allowed = is_top_level && self.allowed_blocks().contains(&block);
 
         match (block, self.writer.book) {
+            (BlockKind::Console, _) if is_allowed => {
+                self.html.push_str(&console::render(fence, self.writer.ctx.problems));
+            }
             (BlockKind::Generated(kind), Some(book)) if is_allowed => {
                 let html = generated::render(self.writer, book, kind, fence);
                 self.html.push_str(&html);
@@ -210,6 +227,7 @@ impl<'a> Renderer<'_, 'a, '_> {
     fn report_misplaced(&self, block: BlockKind, fence: &Fence<'a>) {
         let message = format!("`{}` blocks are not allowed here", fence.keyword);
         let help = match block {
+            BlockKind::Console => "move it to the top level of an experiment, or use `sh`",
             BlockKind::Generated(_) => "move it to the top level of a page in content/pages/",
             BlockKind::Interactive(InteractiveKind::Simulation) => {
                 "move it to the top level of a worked design"

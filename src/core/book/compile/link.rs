@@ -1,8 +1,8 @@
 //! Resolves and validates link targets.
 
 use super::{
-    html::escape_url, record::Link, run, source_text::SourceText, sources::is_https_url,
-    suggest::hint, worked_design, writer::Writer,
+    experiment, html::escape_url, record::Link, run, source_text::SourceText,
+    sources::is_https_url, suggest::hint, worked_design, writer::Writer,
 };
 
 impl<'a> Writer<'a> {
@@ -29,6 +29,10 @@ impl<'a> Writer<'a> {
         }
         if let Some(scheme) = scheme(text) {
             return self.external_link(target, scheme);
+        }
+        if self.ctx.cluster_scripts.contains(&text) {
+            // The router leaves a link with `download` to the browser.
+            return format!(" href=\"{}\" download=\"{text}\"", experiment::script_url(text));
         }
         self.internal_link(target)
     }
@@ -128,8 +132,14 @@ impl<'a> Writer<'a> {
             }
         };
         let Some(url) = self.page_url(slug) else {
-            let known: Vec<&str> =
-                self.ctx.chapters.keys().chain(&self.ctx.worked_designs).copied().collect();
+            let known: Vec<&str> = self
+                .ctx
+                .chapters
+                .keys()
+                .chain(&self.ctx.worked_designs)
+                .chain(&self.ctx.experiments)
+                .copied()
+                .collect();
             let message = format!("unknown chapter `{slug}`");
             self.report_link(target, &message, &hint("chapters", slug, &known));
             return String::new();
@@ -152,7 +162,7 @@ impl<'a> Writer<'a> {
         format!(" href=\"{url}#{}\"", escape_url(anchor))
     }
 
-    /// Returns the URL of the page, chapter, or worked design with this slug, if there is one.
+    /// Returns the URL of the page, chapter, worked design, or experiment with this slug.
     fn page_url(&self, slug: &str) -> Option<String> {
         if self.ctx.pages.contains(slug) {
             Some(format!("{slug}/"))
@@ -160,6 +170,8 @@ impl<'a> Writer<'a> {
             Some(format!("chapter/{slug}/"))
         } else if self.ctx.worked_designs.contains(slug) {
             Some(worked_design::url(slug))
+        } else if self.ctx.experiments.contains(slug) {
+            Some(crate::experiment_url(slug))
         } else {
             None
         }

@@ -13,9 +13,11 @@ mod catalog;
 mod chapter_numbers;
 mod checks;
 mod config;
+mod console;
 mod content_index;
 mod context;
 mod courses;
+mod experiment;
 mod fence;
 mod figure;
 mod files;
@@ -49,6 +51,7 @@ mod worked_design;
 mod writer;
 
 pub use catalog::{Catalog, CatalogError, LabInfo};
+pub use experiment::Experiment;
 pub use files::Files;
 pub use problem::Problem;
 pub use worked_design::{Difficulty, WorkedDesign};
@@ -84,6 +87,10 @@ pub struct Book {
     pub pages: Vec<Page>,
     /// The worked designs, in order.
     pub worked_designs: Vec<WorkedDesign>,
+    /// The experiments on real systems, ordered by slug.
+    pub experiments: Vec<Experiment>,
+    /// The text of the experiments' scripts, by URL relative to the site root.
+    pub cluster_scripts: BTreeMap<String, String>,
     /// The page of each lab. Filled in by the prerenderer, like [`Contents::labs`].
     pub labs: Vec<Page>,
     /// The text of each lesson's file, by slug. The prerenderer parses them, because that needs the
@@ -126,6 +133,7 @@ impl Book {
             .chain(&self.designs)
             .chain(&self.exercises)
             .chain(worked_designs)
+            .chain(self.experiments.iter().map(|experiment| &experiment.page))
             .chain(&self.home_figures)
     }
 }
@@ -186,7 +194,18 @@ fn build_book(
     }
     worked_designs.sort_by_key(|design| design.order);
 
-    let lessons = content.lessons.keys().copied().collect();
+    let lessons: Vec<&str> = content.lessons.keys().copied().collect();
+    let mut experiments = Vec::new();
+    for (slug, file) in &content.experiments {
+        let (experiment, record) = experiment::render(&ctx, slug, file, &lessons);
+        experiments.extend(experiment);
+        records.push(record);
+    }
+    let cluster_scripts = content
+        .cluster_scripts
+        .iter()
+        .map(|(name, file)| (experiment::script_url(name), file.text.clone()));
+
     let assignable = courses::Assignable { chapters: &chapters, lessons };
     let mut courses = Courses::default();
     for (id, file) in &content.courses {
@@ -211,6 +230,8 @@ fn build_book(
         glossary,
         pages,
         worked_designs,
+        experiments,
+        cluster_scripts: cluster_scripts.collect(),
         lesson_files: texts(&content.lessons),
         task_files: texts(&content.tasks),
         lab_flashcards: lab_flashcards.collect(),

@@ -6,8 +6,8 @@ use std::iter::once;
 use super::plain_text::{self, Section};
 use super::{Document, Kind, LabText, RunText};
 use crate::{
-    Book, Chapter, GlossaryEntry, Heading, LabBlock, Markup, Page, Question, QuestionKind, Segment,
-    Source, WorkedDesign,
+    Book, Chapter, Experiment, GlossaryEntry, Heading, LabBlock, Markup, Page, Question,
+    QuestionKind, Segment, Source, WorkedDesign,
 };
 
 /// The class attribute that identifies the lab index.
@@ -35,6 +35,11 @@ pub fn collect(book: &Book, lab_text: &dyn Fn(&str) -> Option<LabText>) -> Vec<D
     for worked_design in &book.worked_designs {
         add_worked_design(worked_design, &mut documents);
         add_sources(&worked_design.page.sources, &worked_design.url(), &mut cited, &mut documents);
+    }
+
+    for experiment in &book.experiments {
+        add_experiment(experiment, &mut documents);
+        add_sources(&experiment.page.sources, &experiment.url(), &mut cited, &mut documents);
     }
 
     for page in &book.pages {
@@ -140,12 +145,7 @@ fn add_worked_design(worked_design: &WorkedDesign, documents: &mut Vec<Document>
     let Page { card, outline, .. } = &worked_design.page;
     let names = [&worked_design.products[..], &worked_design.aliases].concat();
     let text = format!("{}\nAlso called: {}\n", card.description, names.join(", "));
-    let mut sections = vec![Section { text, ..Section::default() }];
-    for segment in &worked_design.segments {
-        if let Segment::Html(markup) = segment {
-            append_markup(markup, &mut sections);
-        }
-    }
+    let sections = prose_sections(text, &worked_design.segments);
 
     let first_section = documents.len();
     let url = worked_design.url();
@@ -156,6 +156,32 @@ fn add_worked_design(worked_design: &WorkedDesign, documents: &mut Vec<Document>
     let names = once(&worked_design.name).chain(&names);
     documents[first_section].aliases =
         names.flat_map(|name| [name.clone(), format!("design {name}")]).collect();
+}
+
+/// Adds an experiment as one document, because headings such as “Set up” mean little alone.
+fn add_experiment(experiment: &Experiment, documents: &mut Vec<Document>) {
+    let card = &experiment.page.card;
+    let sections = prose_sections(format!("{}\n", card.description), &experiment.segments);
+    let texts = Vec::from_iter(sections.iter().map(|section| section.text.trim()));
+    documents.push(Document {
+        kind: Kind::Section,
+        url: experiment.url(),
+        title: card.title.clone(),
+        parent: "Experiment".to_owned(),
+        text: texts.join("\n"),
+        aliases: Vec::new(),
+    });
+}
+
+/// Splits the prose of `segments` into sections, the first of which starts with `text`.
+fn prose_sections(text: String, segments: &[Segment]) -> Vec<Section> {
+    let mut sections = vec![Section { text, ..Section::default() }];
+    for segment in segments {
+        if let Segment::Html(markup) = segment {
+            append_markup(markup, &mut sections);
+        }
+    }
+    sections
 }
 
 fn add_page(page: &Page, documents: &mut Vec<Document>) {

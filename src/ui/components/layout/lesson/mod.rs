@@ -18,6 +18,7 @@ use crate::reactive::shared::Shared;
 use crate::site::full_screen::FullScreen;
 use crate::site::study_store;
 use hb_sim::lesson::Script;
+use serde::{Deserialize, Serialize};
 
 /// What precedes a step's number in the URL's fragment.
 pub const STEP_PREFIX: &str = "step=";
@@ -26,10 +27,29 @@ pub const STEP_PREFIX: &str = "step=";
 #[derive(Clone, Copy, Debug)]
 pub struct InitialStep(pub usize);
 
+/// What a lesson starts from.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct LessonStart {
+    /// The lesson itself.
+    pub script: Script,
+    /// The experiments that its last step links to.
+    pub experiments: Vec<ExperimentLink>,
+}
+
+/// A link to an experiment on a real system.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct ExperimentLink {
+    /// The system's name.
+    pub product: String,
+    /// The URL, relative to the site root.
+    pub url: String,
+}
+
 /// The reader's place in a lesson.
 #[derive(Clone)]
 struct Place {
     script: Shared<Script>,
+    experiments: Vec<ExperimentLink>,
     /// The index of the step on screen.
     index: RwSignal<usize>,
     /// The index of the furthest step that has been opened since the page loaded.
@@ -84,9 +104,9 @@ fn step_index(fragment: &str) -> Option<usize> {
 /// The type of [`view()`], which the browser loads as a separate chunk.
 pub type LessonRenderer = fn(&str, LabRenderer) -> AnyView;
 
-/// Renders a lesson from its [`Script`], as JSON.
-pub fn view(script: &str, lab: LabRenderer) -> AnyView {
-    let Ok(script) = serde_json::from_str::<Script>(script) else {
+/// Renders a lesson from its [`LessonStart`], as JSON.
+pub fn view(start: &str, lab: LabRenderer) -> AnyView {
+    let Ok(LessonStart { script, experiments }) = serde_json::from_str(start) else {
         return view! {
             <p class="page" role="alert">
                 "The lesson failed to start. Reload the page."
@@ -100,6 +120,7 @@ pub fn view(script: &str, lab: LabRenderer) -> AnyView {
     let place = StoredValue::new(Place {
         answers: script.lesson.steps.iter().map(|_| RwSignal::new(None)).collect(),
         script: Shared::new(script),
+        experiments,
         index,
         furthest: StoredValue::new(0),
         full_screen,

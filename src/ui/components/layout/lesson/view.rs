@@ -446,12 +446,19 @@ fn next_link(place: &Place) -> AnyView {
 /// Renders the last step's links to more on the same topic.
 fn further_reading(place: &Place) -> AnyView {
     let lesson = &place.script.lesson;
-    let link =
-        |url: String, label: &'static str| html! { <a class="lesson-button" href=url>{label}</a> };
+    let link = |url: String, label: &str| {
+        let label = label.to_owned();
+        html! { <a class="lesson-button" href=url>{label}</a> }
+    };
+    let experiments = place.experiments.iter().map(|experiment| {
+        link(experiment.url.clone(), &format!("Try it on {}", experiment.product))
+    });
+
     let links = html! {
         <div class="lesson-onward">
             {link(format!("question/{}/", lesson.question), "Interview question")}
             {place.script.chapter_url.clone().map(|url| link(url, "Read the chapter"))}
+            {experiments.collect_view()}
         </div>
     };
     (links, next_link(place)).into_any()

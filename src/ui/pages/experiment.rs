@@ -1,0 +1,44 @@
+//! The experiments on real systems. Their content comes entirely from the book's build.
+
+use leptos::prelude::*;
+
+use crate::chapter::Outline;
+use crate::interactive::announce_verdict;
+use crate::lab::{LabContainer, routed_page};
+use crate::library::Library;
+use crate::text;
+use hb_book::{PageCard, experiment_url};
+use hb_components::dom::browser::{closest, target};
+
+/// The page at `/experiment/<id>/`.
+#[component]
+pub fn ExperimentPage() -> impl IntoView {
+    routed_page(Library::experiment, "Loading the experiment…", |page| {
+        let PageCard { slug, title, description, .. } = page.card.clone();
+        let outline = text::outline(&experiment_url(&slug), &page.outline, &[], None);
+
+        view! {
+            <div class="chapter">
+                <Outline items=outline.into_string() />
+                <article class="chapter-text" on:change=move |event| announce_guess(&event)>
+                    <header class="chapter-head">
+                        <p class="chapter-number">"Experiment"</p>
+                        <h1 tabindex="-1">{title}</h1>
+                        <p class="lead">{description}</p>
+                    </header>
+                    <LabContainer page class="chapter-body" />
+                </article>
+            </div>
+        }
+        .into_any()
+    })
+}
+
+/// Announces a quiz's verdict. It asks for a guess, so a miss doesn't become a flashcard.
+fn announce_guess(event: &web_sys::Event) {
+    if let Some(input) = target(event)
+        && let Some(quiz) = closest(&input, ".quiz")
+    {
+        announce_verdict(&quiz, &input);
+    }
+}
