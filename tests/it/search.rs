@@ -14,6 +14,7 @@ use crate::book::book;
 const MAX_GZIP_BYTES_PER_CHAPTER: usize = 35_000;
 /// The same for each coding exercise and design challenge.
 const MAX_GZIP_BYTES_PER_ACTIVITY: usize = 600;
+const MAX_GZIP_BYTES_PER_EXPERIMENT: usize = 1_700;
 
 /// How many of the forty questions in `common_questions.txt` may miss their answer.
 const MAX_MISSED_QUESTIONS: usize = 4;
@@ -500,7 +501,9 @@ fn search_data_fits_size_budget() {
     let book = book();
     let chapters = book.chapters.len() + book.worked_designs.len() / 4;
     let activities = index().count(Kind::Exercise) + index().count(Kind::DesignChallenge);
-    let limit = MAX_GZIP_BYTES_PER_CHAPTER * chapters + MAX_GZIP_BYTES_PER_ACTIVITY * activities;
+    let limit = MAX_GZIP_BYTES_PER_CHAPTER * chapters
+        + MAX_GZIP_BYTES_PER_ACTIVITY * activities
+        + MAX_GZIP_BYTES_PER_EXPERIMENT * book.experiments.len();
     assert!(compressed > 0 && compressed < limit, "{compressed} of {limit} bytes");
 }
 
