@@ -8,7 +8,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The Paxos lab.
 pub static LAB: Lab = Lab {
-    version: 2,
+    version: 3,
     question: "You control the network. Can you get two values chosen?",
     parameters: params::PARAMETERS,
     key_parameters: &[params::VALUE_RULE.id(), params::BACKOFF.id()],

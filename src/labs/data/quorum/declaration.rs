@@ -8,7 +8,7 @@ use hb_sim::{
 
 /// The `quorum` lab.
 pub static LAB: Lab = Lab {
-    version: 2,
+    version: 3,
     question: "The write was acknowledged. Can the next read still return the old value?",
     parameters: params::PARAMETERS,
     slowdown: 1_000,

@@ -8,7 +8,7 @@ use hb_sim::{ActionKind, Basis, Lab, Reference, Scenario, Symptom, choices};
 pub static LAB: Lab = Lab {
     question: "A ping gets no ack. Is the member dead, slow, or behind a bad link?",
     parameters: params::PARAMETERS,
-    version: 2,
+    version: 3,
     actions: ACTIONS,
     slowdown: 3,
     key_parameters: &[params::INDIRECT_PROBES.id(), params::SUSPICION.id()],

@@ -8,7 +8,7 @@ use hb_sim::{ActionKind, Basis, Lab, Reference, Scenario, Symptom, choices};
 /// The declaration of the Two Generals lab.
 pub static LAB: Lab = Lab {
     question: "How many acknowledgments does it take before both sides are sure?",
-    version: 2,
+    version: 3,
     actions: ACTIONS,
     parameters: params::PARAMETERS,
     key_parameters: &[params::LENGTH.id(), params::LOST.id(), params::MESSENGERS.id()],

@@ -6,7 +6,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The declaration of the backpressure lab.
 pub static LAB: Lab = Lab {
-    version: 2,
+    version: 3,
     question: "The server reports no errors. Why is every response too late?",
     parameters: params::PARAMETERS,
     key_parameters: &[params::LOAD.id(), params::LIMIT.id(), params::CREDITS.id()],

@@ -8,7 +8,7 @@ use hb_sim::{ActionKind, Basis, Lab, Reference, Scenario, Symptom, TargetKind, c
 /// The declaration of the caching lab.
 pub static LAB: Lab = Lab {
     question: "One cache entry expires. Why does the database fall over?",
-    version: 2,
+    version: 3,
     parameters: params::PARAMETERS,
     key_parameters: &[
         params::PROTECTION.id(),

@@ -9,7 +9,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 pub static LAB: Lab = Lab {
     question: "The instance deregistered before it stopped. Why are clients still sending it \
         requests?",
-    version: 2,
+    version: 3,
     parameters: params::PARAMETERS,
     // Crashes are a shutdown mode instead, because the registry has to react to them.
     // “Request duration” takes the place of a slowdown.

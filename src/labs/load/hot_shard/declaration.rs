@@ -7,7 +7,7 @@ use hb_sim::{ActionKind, Basis, Lab, Reference, Scenario, Symptom, TargetKind, c
 
 /// The declaration of the hot shard lab.
 pub static LAB: Lab = Lab {
-    version: 4,
+    version: 5,
     question: "Average shard utilization is 20%. Why are requests throttled, and why don’t more \
         shards help?",
     parameters: params::PARAMETERS,

@@ -7,7 +7,7 @@ use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The lab in which retries keep a service overloaded after a short fault.
 pub static LAB: Lab = Lab {
-    version: 2,
+    version: 3,
     question: "The fault lasted one second. Why is the service still down?",
     parameters: params::PARAMETERS,
     key_parameters: &[

@@ -8,7 +8,7 @@ use hb_sim::{ActionKind, Basis, Lab, Reference, Scenario, Symptom, choices};
 /// The idempotency keys lab.
 pub static LAB: Lab = Lab {
     question: "The payment request timed out. Is it safe to retry?",
-    version: 2,
+    version: 3,
     parameters: params::PARAMETERS,
     key_parameters: &[params::KEY.id()],
     actions: ACTIONS,
