@@ -168,7 +168,7 @@ mod tests {
         for text in [
             ">Happens Before<",
             ">Chapter 2<",
-            ">Time, clocks &amp; &lt;ordering> of<",
+            ">Time, clocks &amp; &lt;ordering&gt; of<",
             ">events in a system<",
             "“before” mean?<",
         ] {
