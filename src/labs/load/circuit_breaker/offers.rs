@@ -21,7 +21,7 @@ pub(super) fn offers(lab: &CircuitBreaker, run: &Run, selection: ActionTarget) -
                 run,
                 params::OUTAGE,
                 (Micros::ZERO, "Rerun: delivery never recovers"),
-                (Micros::from_secs(4), "Rerun: delivery recovers after 4 s"),
+                (Micros::from_secs(4), "Rerun with a 4 s outage"),
             ),
             toggle(
                 run,

@@ -148,7 +148,7 @@ fn Rewind(playback: Playback, target: ActionTarget) -> impl IntoView {
 
     view! {
         <p hidden=move || !is_offered()>
-            "The run has ended. To act during it, "
+            "You’re at the end of the run. To act earlier, "
             <button type="button" data-command="rewind" on:click=rewind>
                 {move || format!("go back to {}", earlier())}
             </button>

@@ -79,7 +79,10 @@ pub fn stats(history: &History<Store>, at: Micros) -> Vec<Stat> {
     let pages =
         moment.page_rate().map_or("–".to_owned(), |rate| format!("{}/s", format::number(rate)));
     let peak = format!("{} of {}", moment.peak_blocked(), world::PRODUCT.workers);
-    vec![Stat::new("Pages served", pages, tone), Stat::new("Peak blocked workers", peak, Tone::Ink)]
+    vec![
+        Stat::new("Pages served", pages, tone),
+        Stat::new("Peak blocked in Product", peak, Tone::Ink),
+    ]
 }
 
 /// Adds the customers and their call.
