@@ -147,10 +147,23 @@ fn describe_progress(name: &str, progress: Progress) -> String {
         Progress::Heartbeats => {
             "Each heartbeat from the leader restarts a follower’s election timer.".to_owned()
         }
+        Progress::KeptVote { voter, rival } => format!(
+            "{} had already voted for {name} in this term, so it refused {}.",
+            node_name(voter),
+            node_name(rival)
+        ),
+        Progress::OutlastedPreVote(rival) => format!(
+            "{}’s pre-vote didn’t raise its term, and {name} still leads.",
+            node_name(rival)
+        ),
         Progress::Committed(command) => {
             format!("A majority stored {}, so it’s committed.", subject(command))
         }
         Progress::NeedsBothMajorities => "Both the old and the new majority must agree.".to_owned(),
+        Progress::NeedsOwnEntry(command) => format!(
+            "To commit {}, {name} needs a majority to store an entry from its own term.",
+            subject(command)
+        ),
         Progress::NeedsCopies { command, copies, needed } => format!(
             "{name} needs {needed} copies of {} to commit it, and has only {copies}.",
             subject(command)

@@ -92,8 +92,17 @@ pub enum Progress {
     Elected,
     /// The run is only about elections.
     Heartbeats,
+    /// A rival was denied a vote that the leader already had.
+    KeptVote {
+        voter: NodeId,
+        rival: NodeId,
+    },
+    /// This server has started a pre-vote, but no election.
+    OutlastedPreVote(NodeId),
     Committed(Command),
     NeedsBothMajorities,
+    /// The command lacks a majority, and is too old for one to commit it.
+    NeedsOwnEntry(Command),
     NeedsCopies {
         command: Command,
         copies: u32,
@@ -310,7 +319,11 @@ fn progress(moment: &Moment<'_>, leader: &Replica<'_>) -> Progress {
     }
 
     let Some(spread) = moment.newest_command(leader) else {
-        return if moment.contents.has_logs { Progress::Elected } else { Progress::Heartbeats };
+        return if moment.contents.has_logs {
+            Progress::Elected
+        } else {
+            challenge(moment, leader).unwrap_or(Progress::Heartbeats)
+        };
     };
     let command = spread.entry.command;
     let members = leader.server.members;
@@ -327,6 +340,8 @@ fn progress(moment: &Moment<'_>, leader: &Replica<'_>) -> Progress {
         }
     } else if members.is_joint() {
         Progress::NeedsBothMajorities
+    } else if is_held_back {
+        Progress::NeedsOwnEntry(command)
     } else {
         Progress::NeedsCopies {
             command,
@@ -334,6 +349,22 @@ fn progress(moment: &Moment<'_>, leader: &Replica<'_>) -> Progress {
             needed: members.new.majority(),
         }
     }
+}
+
+/// Returns why the latest campaign hasn't unseated the leader, if another server started it.
+fn challenge(moment: &Moment<'_>, leader: &Replica<'_>) -> Option<Progress> {
+    let start = moment.recent_events().find(|event| starts_campaign(event))?;
+    let term = leader.server.current_term;
+    let rival = moment.replica(start.node).filter(|rival| rival.server.current_term == term)?;
+    if matches!(decision(start), Some(Decision::BecamePreCandidate(..))) {
+        return Some(Progress::OutlastedPreVote(rival.node));
+    }
+
+    let refusal = reactions(moment, rival.node).find(|event| {
+        event.node != leader.node
+            && decision(event) == Some(Decision::AlreadyVoted(leader.node, term))
+    })?;
+    rival.votes().map(|_| Progress::KeptVote { voter: refusal.node, rival: rival.node })
 }
 
 /// Returns the former leader that has restarted since the last crash and the last new request.

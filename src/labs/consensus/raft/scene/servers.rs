@@ -60,7 +60,10 @@ fn labels(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>, replica: &Rep
     let anchor = layout.name(replica.column);
 
     let label = if let Some(role_anchor) = layout.role(replica.column) {
-        let role = layout.fits(&role).then(|| Label::new(role, role_anchor, tone));
+        let plain = (tone == FOLLOWER).then_some("follower");
+        let text =
+            [Some(role.as_str()), plain].into_iter().flatten().find(|text| layout.fits(text));
+        let role = text.map(|text| Label::new(text, role_anchor, tone));
         scene.add_first_that_fits(format!("{name}/role"), role);
         Label::new(&name, anchor, Tone::Ink)
     } else {

@@ -176,3 +176,26 @@ fn a_phone_says_that_the_hidden_entries_are_no_ops() {
     let scene = draw(&history, history.end(), Canvas::Narrow);
     assert_eq!(scene.text_of("S2/log/title").unwrap(), "2 no-ops");
 }
+
+#[test]
+fn copies_alone_do_not_commit_an_old_entry() {
+    let link = "servers=5;logs=figure-7;writes=0ms;jitter=0pct;do=10ms:timeout:n7;at=35ms";
+    assert!(text(link, "callout").unwrap().ends_with("an entry from its own term."));
+}
+
+#[test]
+fn the_callout_says_what_stopped_a_rival() {
+    let link = "scenario=forgotten-vote;do=1ms:cut:n3-n5,1ms:cut:n5-n3,10ms:timeout:n3,\
+        25ms:timeout:n5;at=120ms";
+    assert!(text(link, "callout").unwrap().starts_with("S2 had already voted for S1"));
+
+    let link = "scenario=rejoin;prevote=on;at=1090ms";
+    assert!(text(link, "callout").unwrap().starts_with("S5’s pre-vote"));
+}
+
+#[test]
+fn a_voter_has_a_role_on_a_phone() {
+    let history = simulate("scenario=election;servers=5;do=10ms:timeout:n3");
+    let scene = draw(&history, history.end(), Canvas::Narrow);
+    assert_eq!(scene.text_of("S2/role").unwrap(), "follower");
+}
