@@ -23,7 +23,8 @@ choices! {
     pub enum WritePolicy {
         /// Accepts every write.
         Unfenced = ("unfenced", "unfenced"),
-        /// Rejects a token older than the newest one seen.
+        /// Rejects an increasing token if it has seen a newer one, and a unique token if it isn’t
+        /// the last reader’s.
         Fenced = ("fenced", "fenced"),
         /// Rejects a write if the version has changed since the writer’s read.
         Versioned = ("versioned", "versioned"),

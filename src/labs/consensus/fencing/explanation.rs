@@ -4,6 +4,7 @@
 use hb_sim::{Explanation, join_names};
 
 use super::Params;
+use super::account::WritePolicy;
 use super::client::{client_name, deposit_amount, instances};
 use super::invariants::{FENCED_LOST, ONE_HOLDER, UNFENCED_LOST, VERSIONED_LOST};
 use super::labels::instance_name;
@@ -14,12 +15,11 @@ impl Outcome {
     pub fn explain(&self, params: &Params) -> Explanation {
         let explanation = match self.result {
             Balances::Lost(ref losses) => {
-                let clauses = losses.iter().map(|(policy, amount)| {
-                    format!("${amount} from the {} account", policy.label())
-                });
-                let others = if losses.len() == 1 { " The other two lost nothing." } else { "" };
-                Explanation::new(format!("Lost: {}.{others}", join_names(&Vec::from_iter(clauses))))
-                    .violating(&[UNFENCED_LOST, FENCED_LOST, VERSIONED_LOST])
+                Explanation::new(describe_losses(losses, params.shown_account)).violating(&[
+                    UNFENCED_LOST,
+                    FENCED_LOST,
+                    VERSIONED_LOST,
+                ])
             }
             _ if matches!(self.cause, Cause::TwoHolders(_)) => {
                 Explanation::new("Ana and Ben both hold a valid lock.").violating(&[ONE_HOLDER])
@@ -38,6 +38,19 @@ impl Outcome {
         };
         explanation.with_callout(describe_cause(self.cause))
     }
+}
+
+fn describe_losses(losses: &[(WritePolicy, i64)], shown: WritePolicy) -> String {
+    let clauses = losses
+        .iter()
+        .map(|(policy, amount)| format!("${amount} from the {} account", policy.label()));
+    let lost = join_names(&Vec::from_iter(clauses));
+    if losses.iter().all(|(policy, _)| *policy != shown) {
+        return format!("The {} account lost nothing. Lost elsewhere: {lost}.", shown.label());
+    }
+
+    let others = if losses.len() == 1 { " The other two lost nothing." } else { "" };
+    format!("Lost: {lost}.{others}")
 }
 
 fn describe_cause(cause: Cause) -> String {
@@ -93,6 +106,10 @@ fn describe_cause(cause: Cause) -> String {
         Cause::Skipped(client) => {
             format!("{} checked the clock, and skipped a write as too late.", client_name(client))
         }
+        Cause::StartedOver(client) => format!(
+            "{} checked the clock, skipped a late write, and started over.",
+            client_name(client)
+        ),
         Cause::Underway => "A client takes the lock, reads, and then writes.".to_owned(),
     }
 }

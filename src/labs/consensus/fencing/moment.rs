@@ -128,6 +128,8 @@ pub struct Depositor {
     pub checked_lock: bool,
     /// Whether that check made it skip the write under its latest lock.
     pub has_skipped_write: bool,
+    /// How many times it has taken the lock again after skipping a write.
+    pub retries_after_skip: u32,
     /// Whether the account has accepted its write.
     pub has_deposited: bool,
 }
@@ -138,6 +140,7 @@ impl Depositor {
             return;
         }
         self.is_waiting = false;
+        self.retries_after_skip += u32::from(self.has_skipped_write);
         self.has_skipped_write = false;
         self.lease = Some(Lease { token, expires_at, is_released: false });
     }

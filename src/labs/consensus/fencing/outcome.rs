@@ -62,6 +62,8 @@ pub enum Cause {
     },
     /// This client found that its lock had expired, and didn't write.
     Skipped(NodeId),
+    /// This client skipped a write, and made its deposit under a later lock.
+    StartedOver(NodeId),
     Underway,
 }
 
@@ -197,7 +199,11 @@ fn waiting(moment: &Moment) -> Option<Cause> {
 fn ending(moment: &Moment) -> Option<Cause> {
     if moment.is_complete() {
         let mut deposits = moment.steps.iter().filter_map(|step| step.deposit());
-        return Some(Cause::Complete { had_late_write: deposits.any(|write| write.is_late) });
+        let had_late_write = deposits.any(|write| write.is_late);
+        return Some(match moment.clients.iter().find(|client| client.retries_after_skip > 0) {
+            Some(client) if !had_late_write => Cause::StartedOver(client.id),
+            _ => Cause::Complete { had_late_write },
+        });
     }
 
     let mut clients = moment.clients.iter().zip(queries::clients(&moment.world));

@@ -77,7 +77,9 @@ fn check_causes(sample: &FencingSample<'_>) {
                     .any(|note| matches!(note, Note::LockExpired(holder, _) if *holder == client))
         }
         Cause::Waiting { waiter: client, .. } | Cause::GaveUp(client) => !has_deposited(client),
-        Cause::Skipped(_) => notes.any(|note| matches!(note, Note::ExpiryDetected(_))),
+        Cause::Skipped(_) | Cause::StartedOver(_) => {
+            notes.any(|note| matches!(note, Note::ExpiryDetected(_)))
+        }
         Cause::Complete { .. } => has_deposited(C1) && has_deposited(C2),
         Cause::Underway => account.balance == account.expected_balance(),
     };

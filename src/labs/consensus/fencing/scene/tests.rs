@@ -98,3 +98,25 @@ fn the_readers_pause_does_not_replace_the_configured_one() {
         assert_scene_fits_at_samples(&parse_run(&link), draw);
     }
 }
+
+#[test]
+fn a_skipped_write_is_not_taking_turns() {
+    let link = "scenario=paused-holder;check-expiry=on;at=end";
+    assert!(text(link, "callout").unwrap().starts_with("Ana checked the clock, skipped"));
+    assert_scene_fits_at_samples(&parse_run(link), draw);
+}
+
+#[test]
+fn the_headline_starts_with_the_shown_account() {
+    let headline = explanation_of("scenario=paused-holder;account=fenced;at=end").headline;
+    assert!(headline.starts_with("The fenced account lost nothing."), "{headline}");
+}
+
+#[test]
+fn a_unique_token_must_be_the_last_readers() {
+    let link = "pause=11900ms;pause-point=read;c2-step=800ms;tokens=unique;account=fenced;at=end";
+    assert_eq!(text(link, "request/2").unwrap(), "token 33");
+    assert_eq!(text(link, "request/2/verdict"), None);
+    assert_eq!(text(link, "request/3").unwrap(), "token 34");
+    assert_eq!(text(link, "request/3/verdict").unwrap(), "rejected");
+}
