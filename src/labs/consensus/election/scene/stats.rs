@@ -4,18 +4,25 @@ use hb_diagram::scene::{Stat, Tone};
 use hb_sim::protocol::{Cluster, Status};
 use hb_sim::{History, Micros};
 
-use crate::election::Election;
+use crate::election::cost::count_messages;
 use crate::election::moment::Moment;
+use crate::election::{Algorithm, Election};
 
 /// Returns how many nodes think they lead as of `at`, and how many of them can save a write.
+/// Bully and ring elections are compared by their cost, so they also count messages.
 pub fn stats(history: &History<Cluster<Election>>, at: Micros) -> Vec<Stat> {
     let moment = Moment::read(history, at);
     let tone = if moment.active.len() == 1 { Tone::Ink } else { Tone::Red };
 
-    vec![
+    let mut stats = vec![
         Stat::new("Nodes claiming to lead", claimants(&moment), Tone::Ink),
         Stat::new("Leaders able to save", moment.active.len().to_string(), tone),
-    ]
+    ];
+    if moment.protocol().algorithm != Algorithm::Majority {
+        let sent = count_messages(history, at).total();
+        stats.push(Stat::new("Election messages", sent.to_string(), Tone::Ink));
+    }
+    stats
 }
 
 /// Counts the nodes that think they lead. A paused one still does.

@@ -90,5 +90,13 @@ fn the_callout_allows_for_a_paused_rival() {
 fn a_paused_leader_still_claims_to_lead() {
     let history = simulate("scenario=partition;do=0ms:partition:n4.n5,6s:pause:n3,10s:heal");
     let values = Vec::from_iter(stats(&history, history.end()).into_iter().map(|stat| stat.value));
-    assert_eq!(values, ["2 (1 paused)", "1"]);
+    assert_eq!(values[..2], ["2 (1 paused)", "1"]);
+}
+
+#[test]
+fn a_bully_election_counts_its_messages() {
+    for (detector, count) in [(1, "19"), (4, "4")] {
+        let history = simulate(&format!("scenario=bully;first-detector={detector}"));
+        assert_eq!(stats(&history, history.end())[2].value, count);
+    }
 }
