@@ -53,8 +53,11 @@ fn check_picture(sample: &SagaSample<'_>) {
             refunded += step.price * trace.effects(number, Compensate);
         }
     }
-    assert_eq!(sample.stat("Charged").unwrap(), dollars(charged));
-    assert_eq!(sample.stat("Refunded").unwrap(), dollars(refunded));
+    assert_eq!(sample.stat("Charged").or(sample.stat("Total charged")).unwrap(), dollars(charged));
+    assert_eq!(
+        sample.stat("Refunded").or(sample.stat("Total refunded")).unwrap(),
+        dollars(refunded)
+    );
 
     // On a phone, a second order takes the bill's place.
     if sample.canvas == Canvas::Wide || placed_orders(sample.history.last()).len() == 1 {

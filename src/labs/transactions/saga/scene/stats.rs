@@ -19,13 +19,16 @@ pub fn stats(history: &History<Cluster<Saga>>, at: Micros) -> Vec<Stat> {
     let world = history.world_at(at);
     let bill = orders::bill(&world);
     let outcome = Outcome::at(history, at);
+    let placed = orders::placed_orders(&world).len();
+    let [charged, refunded] =
+        if placed > 1 { ["Total charged", "Total refunded"] } else { ["Charged", "Refunded"] };
+
     let mut stats = vec![
         order_status(&world, &outcome),
-        Stat::new("Charged", dollars(bill.paid + bill.refunded), Tone::Ink),
-        Stat::new("Refunded", dollars(bill.refunded), Tone::Ink),
+        Stat::new(charged, dollars(bill.paid + bill.refunded), Tone::Ink),
+        Stat::new(refunded, dollars(bill.refunded), Tone::Ink),
     ];
 
-    let placed = orders::placed_orders(&world).len();
     if placed > DRAWN_ORDERS {
         stats.push(Stat::new("Orders shown", format!("{DRAWN_ORDERS} of {placed}"), Tone::Ink));
     }

@@ -278,3 +278,10 @@ fn a_compensated_order_promises_no_retry() {
     let link = "saga=checkout;keys=off;t3=fails-once;retries=0;at=end";
     assert_eq!(texts(link, ["shipping/row/0"]), ["3. ✗ Failed"]);
 }
+
+#[test]
+fn the_money_of_several_orders_is_labeled_as_a_total() {
+    let history = simulate("second-order=200ms");
+    assert_eq!(stats(&history, Micros::from_millis(100))[1].label, "Charged");
+    assert_eq!(stats(&history, history.end())[1].label, "Total charged");
+}
