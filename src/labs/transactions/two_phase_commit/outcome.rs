@@ -265,8 +265,9 @@ fn database_decision(moment: &Moment) -> Option<Cause> {
         return Some(Cause::TookOver(node));
     }
     if let Some(decision) = pasts().find_map(|(_, past)| past.guess) {
-        let is_confirmed =
-            !moment.is_coordinator_down() && moment.coordinator.state.outcome() == Some(decision);
+        // A commit is in the log, where it outlasts a crash.
+        let is_known = decision == Decision::Commit || !moment.is_coordinator_down();
+        let is_confirmed = is_known && moment.coordinator.state.outcome() == Some(decision);
         return Some(Cause::Guess { decision, is_confirmed });
     }
     pasts().find_map(|(_, past)| past.informant).map(|(node, _)| Cause::Informant(node))

@@ -477,3 +477,9 @@ fn a_read_only_database_is_not_said_to_commit_or_roll_back() {
         assert!(headline.starts_with(start), "{settings}: {headline}");
     }
 }
+
+#[test]
+fn a_logged_commit_confirms_a_guess_while_checkout_is_down() {
+    let link = "crash-at=30ms;delay=5ms;do=20003us:commit:n2;at=31ms";
+    assert!(explanation_of(link).callout.unwrap().ends_with("checkout agrees."));
+}
