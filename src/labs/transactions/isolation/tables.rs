@@ -1,8 +1,11 @@
 //! The tables of row versions and locks.
 
 use hb_lab_views::{Frame, Table};
+use hb_sim::join_names;
 
-use super::narration::format_tables;
+use super::database::Version;
+use super::narration::{contents, format_tables};
+use super::scene::wording::row_name;
 use super::{Isolation, versions};
 
 /// Lists every version of every row, and then the locks if there are any.
@@ -37,15 +40,30 @@ pub(super) fn summary(frame: &Frame<'_, Isolation>) -> Option<String> {
         return None;
     }
 
-    let mut text = format!(
-        "The latest committed data is {}.",
-        format_tables(database.tables(), &database.rows())
-    );
+    let committed = describe_rows(&world, |version| database.is_current(version));
+    let mut text = format!("The latest committed data is {committed}.");
     for txn in database.transactions() {
-        let rows = database.rows_where(|version| database.is_visible_to(txn, version));
-        if !rows.concat().is_empty() {
-            text += &format!(" {txn} sees {}.", format_tables(database.tables(), &rows));
+        let is_visible = |version: &Version| database.is_visible_to(txn, version);
+        if database.versions().iter().any(is_visible) {
+            text += &format!(" {txn} sees {}.", describe_rows(&world, is_visible));
         }
     }
     Some(text)
+}
+
+/// Lists an example's rows by their names in the table, and the reader's own rows as tuples.
+fn describe_rows(world: &Isolation, is_wanted: impl Fn(&Version) -> bool) -> String {
+    let database = world.database();
+    let example = world.example();
+    let mut wanted =
+        Vec::from_iter(database.versions().iter().filter(|version| is_wanted(version)));
+    if example.is_none() || wanted.is_empty() {
+        return format_tables(database.tables(), &database.rows_where(is_wanted));
+    }
+
+    wanted.sort_by_key(|version| &version.name);
+    let rows = wanted.iter().map(|version| {
+        format!("{} for {}", contents(example, &version.row), row_name(example, &version.name))
+    });
+    join_names(&Vec::from_iter(rows))
 }
