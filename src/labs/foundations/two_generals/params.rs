@@ -14,7 +14,8 @@ parameters! {
     LOST: u8 = Parameter::count("lost", "Final messages lost", (0, 10), 0)
         .help(
             "Number of messages lost at the end of the chain. All of their messengers are \
-             captured.",
+             captured. With a secret threshold, this counts rounds, and any loss also costs one \
+             message in each earlier round.",
         );
     MESSENGERS: u8 = Parameter::count("messengers", "Messengers per message", (1, 10), 1)
         .help("Only one needs to get through.");

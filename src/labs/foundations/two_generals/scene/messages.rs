@@ -61,17 +61,19 @@ fn chain_rows(moment: &Moment) -> Vec<Row> {
 }
 
 /// Returns each general's last message that got through in an earlier round, and then their latest.
+/// If none got through, the previous round's takes its place.
 fn round_rows(moment: &Moment) -> Vec<Row> {
     let newest_first =
         |from| moment.dispatches.iter().rev().filter(move |dispatch| dispatch.from == from);
-    let delivered = [A, B].map(|from| {
-        newest_first(from).skip(1).find(|dispatch| {
+    let earlier = [A, B].map(|from| {
+        let delivered = newest_first(from).skip(1).find(|dispatch| {
             dispatch.best_messenger().is_some_and(|best| best.transit == Transit::Arrived)
-        })
+        });
+        delivered.or_else(|| newest_first(from).nth(1))
     });
     let latest = [A, B].map(|from| newest_first(from).next());
 
-    let dispatches = delivered.into_iter().chain(latest);
+    let dispatches = earlier.into_iter().chain(latest);
     dispatches.map(|dispatch| dispatch.cloned().map_or(Row::Empty, Row::Message)).collect()
 }
 

@@ -99,3 +99,11 @@ fn a_message_is_selectable_only_in_flight() {
     assert!(is_selectable(Micros::from_millis(5)));
     assert!(!is_selectable(history.end()));
 }
+
+#[test]
+fn two_rounds_show_every_capture() {
+    let scene = final_scene("protocol=secret;length=2;lost=1");
+    for message in ["1/2", "2/1", "2/2"] {
+        assert!(scene.text_of(&format!("message/{message}/0/captured")).is_some(), "{message}");
+    }
+}
