@@ -39,6 +39,12 @@ impl Outcome {
     /// Explains the latest false alarm, or else the detection.
     fn callout(&self) -> String {
         match (self.latest_alarm, self.stage) {
+            (Some((cause, _)), _) if self.similar_alarms < self.false_alarms => format!(
+                "{} caused {} of {}.",
+                name_cause(cause),
+                self.similar_alarms,
+                format_alarms(self.false_alarms)
+            ),
             (Some((cause, timeout)), _) => describe_alarm(cause, timeout),
             (None, Stage::Alive | Stage::Undetected) => {
                 "Each new heartbeat resets the monitor’s timer.".to_owned()
@@ -68,6 +74,16 @@ fn with_detection(alarms: &str, elapsed: Micros) -> String {
         )
     } else {
         format!("{alarms}, and the crash is detected after {time}.")
+    }
+}
+
+const fn name_cause(cause: AlarmCause) -> &'static str {
+    match cause {
+        AlarmCause::ShortTimeout => "A short timeout",
+        AlarmCause::Pause => "A pause alone",
+        AlarmCause::Loss(_) => "Loss alone",
+        AlarmCause::Delay => "Delay alone",
+        AlarmCause::Mixed => "A mix of faults",
     }
 }
 
