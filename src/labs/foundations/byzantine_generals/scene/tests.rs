@@ -68,8 +68,8 @@ fn reports_are_not_shown_before_they_arrive() {
 
 #[test]
 fn a_third_round_relays_the_late_signed_order() {
-    assert_eq!(final_text("scenario=accomplice", "C/report/A"), "A signed attack");
-    assert_eq!(final_text("scenario=accomplice;rounds=3", "C/report/A"), "A signed both");
+    assert_eq!(final_text("scenario=accomplice", "C/report/A"), "P+A signed attack");
+    assert_eq!(final_text("scenario=accomplice;rounds=3", "C/report/A"), "P+A signed both");
 }
 
 #[test]

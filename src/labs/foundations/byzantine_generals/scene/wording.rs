@@ -34,13 +34,17 @@ pub(super) fn relay(report: Report, is_lie: bool) -> Vec<String> {
 
 /// Returns a report as its recipient records it.
 pub(super) fn report(params: &Params, from: General, report: Report) -> String {
+    let is_signed = params.signed && matches!(report, Report::Said(_) | Report::Both);
     let verb = match report {
         Report::Revised(_) => "read as",
         Report::Forged(_) => "forged",
-        Report::Said(_) | Report::Both if params.signed => "signed",
+        _ if is_signed => "signed",
         _ => "said",
     };
-    format!("{} {verb} {}", name(from), word(report))
+
+    // A relayed order still carries the commander's signature.
+    let cosigner = if is_signed && from != P { "P+" } else { "" };
+    format!("{cosigner}{} {verb} {}", name(from), word(report))
 }
 
 /// Returns what a lieutenant does, with a mark if that is known to be right or wrong.
