@@ -93,9 +93,14 @@ fn annotate(scene: &mut Scene, layout: &Layout, moment: &Moment, member: NodeId)
     // A member's name faces out of the ring, and its condition takes the other side.
     let is_low = bounds.top > layout.center.y;
     let name = if is_low { bounds.below(gap) } else { bounds.above(gap) };
+    let beside = if bounds.left < layout.center.x {
+        bounds.left_center().offset(-gap, 0.0)
+    } else {
+        bounds.right_center().offset(gap, 0.0)
+    };
     scene.add_first_that_fits(
         format!("n{member}/name"),
-        [label(&Letter(member).to_string(), name, Tone::Ink)],
+        [name, beside].map(|anchor| label(&Letter(member).to_string(), anchor, Tone::Ink)),
     );
 
     if let Some((lines @ [_, _, ..], tone)) = wording::condition(moment, member) {

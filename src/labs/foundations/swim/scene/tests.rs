@@ -164,3 +164,13 @@ fn a_second_suspicion_shows_its_own_probe() {
     }
     assert!(second_suspicions > 0);
 }
+
+#[test]
+fn every_member_is_named_on_a_phone() {
+    for count in 3..=16 {
+        let scene = draw(&simulate(&format!("members={count};do=")), Micros::ZERO, Canvas::Narrow);
+        for member in 1..=count {
+            assert!(scene.text_of(&format!("n{member}/name")).is_some(), "{member} of {count}");
+        }
+    }
+}
