@@ -46,7 +46,7 @@ impl Storm {
     }
 
     fn callout(&self) -> String {
-        let Params { jitter, grace_period, .. } = self.params;
+        let Params { jitter, grace_period, resumes, capacity, .. } = self.params;
         let has_grace = grace_period > Micros::ZERO;
 
         match self.recovered_at {
@@ -59,6 +59,10 @@ impl Storm {
             Some(_) if has_grace => {
                 format!("The {grace_period} grace period ended before everyone was back.")
             }
+            Some(_) if resumes => format!(
+                "With resumption, the gateways can admit {} clients per second.",
+                format_thousands(capacity)
+            ),
             Some(at) if jitter == Micros::ZERO || self.counts.retries > 0 => {
                 format!("The gateways emptied the queue in {at}.")
             }

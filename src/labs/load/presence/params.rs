@@ -16,6 +16,8 @@ pub struct Params {
     pub jitter: Micros,
     /// How long a client waits for a login before retrying. `None` waits forever.
     pub login_timeout: Option<Micros>,
+    /// Whether clients resume their sessions instead of logging in again.
+    pub resumes: bool,
     /// The number of clients the other gateways can admit per second.
     pub capacity: u64,
     /// The time between a client's heartbeats.
@@ -30,11 +32,13 @@ pub struct Params {
 impl Params {
     /// Reads the parameters from `config`.
     pub fn from_config(config: &Config) -> Self {
-        let speedup = if config.get(RESUME) { RESUMES_PER_LOGIN } else { 1 };
+        let resumes = config.get(RESUME);
+        let speedup = if resumes { RESUMES_PER_LOGIN } else { 1 };
         Self {
             crashes: config.get(CRASH),
             jitter: config.get(JITTER),
             login_timeout: Some(config.get(LOGIN_TIMEOUT)).filter(|time| *time > Micros::ZERO),
+            resumes,
             capacity: config.get(LOGINS) * speedup,
             heartbeat_interval: config.get(HEARTBEAT),
             heartbeat_timeout: config.get(TIMEOUT),

@@ -68,3 +68,9 @@ fn a_heartbeat_that_just_misses_the_deadline_is_labeled_as_later() {
     assert_eq!(scene.text_of("callout").unwrap(), "The gateway gives up on Cleo too soon.");
     assert_eq!(scene.text_of("Cleo/heartbeat/name").unwrap(), "Heartbeat at 51 s");
 }
+
+#[test]
+fn resumption_is_credited_with_the_added_capacity() {
+    let callout = final_scene("scenario=jitter;resume=on").text_of("callout").unwrap();
+    assert_eq!(callout, "With resumption, the gateways can admit 5,000 clients per second.");
+}
