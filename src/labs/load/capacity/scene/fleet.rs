@@ -6,7 +6,7 @@ use hb_diagram::scene::{
 
 use super::rack::{Machines, Rack};
 use super::{USERS, crowd, text_size};
-use crate::capacity::estimate::{Quantity, Role, rate};
+use crate::capacity::estimate::{Estimate, Quantity, Role, rate};
 use crate::capacity::world::is_overloaded;
 use crate::capacity::{Capacity, offers};
 
@@ -52,6 +52,12 @@ pub(super) fn draw(scene: &mut Scene, canvas: Canvas, world: &Capacity, servers_
     let excess = is_overloaded(utilization)
         .then_some(traffic.with_value(traffic.value() - capacity.value()));
     outcome(scene, canvas, zones_up, excess);
+}
+
+/// Returns whether `estimate` is in this picture.
+pub(super) fn shows(world: &Capacity, estimate: &Estimate) -> bool {
+    matches!(estimate.role, Some(Role::AllZones | Role::ZoneDown))
+        || world.sizing_estimates().next() == Some(estimate)
 }
 
 fn zone_bounds(canvas: Canvas, index: usize) -> Rect {

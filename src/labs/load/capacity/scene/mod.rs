@@ -28,14 +28,18 @@ const USERS: Tone = Tone::Purple;
 pub fn draw(history: &History<Capacity>, at: Micros, canvas: Canvas) -> Scene {
     let world = history.world_at(at);
     let explanation = Outcome::at(history, at).explain();
+    let fleet_size = world.servers_per_zone().filter(|_| world.is_sized());
+    let shown = world
+        .computed()
+        .iter()
+        .filter(|estimate| fleet_size.is_none() || fleet::shows(&world, estimate));
+
     let mut sentences =
         vec![explanation.headline, format!("The service has {}.", world.audience())];
-    sentences.extend(world.computed().iter().map(describe_estimate));
+    sentences.extend(shown.map(describe_estimate));
     let mut scene = Scene::new(canvas, sentences.join(" "));
 
-    if let Some(servers_per_zone) = world.servers_per_zone()
-        && world.is_sized()
-    {
+    if let Some(servers_per_zone) = fleet_size {
         fleet::draw(&mut scene, canvas, &world, servers_per_zone);
     } else if let Some(load) = world.only_load() {
         traffic::draw(&mut scene, canvas, &world, load);

@@ -77,3 +77,10 @@ fn a_slight_overload_is_over_100_percent() {
     let link = "design=shortener;peak=5;servers-per-zone=2;requests=5200;at=end";
     assert!(explanation_of(link).headline.contains("100.2% with one zone down: overloaded"));
 }
+
+#[test]
+fn the_zones_are_described_without_the_other_loads() {
+    let scene = scene_at("scenario=zone", Micros::END);
+    assert!(scene.description().contains("Redirects:"));
+    assert!(!scene.description().contains("Storage"));
+}
