@@ -385,6 +385,10 @@ impl Painter<'_> {
         let name = server_name(server.id);
         let tone = server_tone(server.id);
 
+        // A server inside the ring has its stem on the outer side, so its name faces the middle.
+        let depth = self.layout.radius - self.layout.center.distance_to(icon.center());
+        let position = if depth > self.layout.server_width { position + 0.5 } else { position };
+
         if let Some(status) = wording::status(self.moment, server) {
             let pill = |center| Pill::new(format!("{name}: {status}"), center, tone).filled();
             let places = places_beside(icon, position, pill(icon.center()).bounds());
