@@ -195,7 +195,7 @@ fn stays_responsive_while_counting_million_keys() {
 #[test]
 fn empty_ring_reports_no_serving_nodes() {
     browser().run_test(|session| async move {
-        open(&session, "scenario=join;nodes=1;do=1s:remove:n1").await;
+        open(&session, "scenario=join;nodes=1;do=500ms:fail:n1,1s:remove:n1").await;
         wait_for_servers(&session, 0).await;
         wait_for_text(&session, ".lab-outcome", "No server is available").await;
         select_visualization(&session, "schemes").await;

@@ -180,8 +180,11 @@ mod tests {
     #[test]
     fn the_chart_fits_and_every_server_can_be_selected() {
         let scenarios = LAB.scenarios.iter().map(|scenario| format!("scenario={}", scenario.id));
-        let extremes =
-            ["nodes=1", "nodes=1;do=1s:remove:n1", "scenario=hot-key;nodes=100;vnodes=1"];
+        let extremes = [
+            "nodes=1",
+            "nodes=1;do=500ms:fail:n1,1s:remove:n1",
+            "scenario=hot-key;nodes=100;vnodes=1",
+        ];
 
         for link in scenarios.chain(extremes.map(str::to_owned)) {
             let (world, stats) = count(&link);

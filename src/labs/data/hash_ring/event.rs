@@ -108,4 +108,6 @@ pub enum Rejection {
     CannotGrow,
     /// Some of the node's keys would go only to nodes that are down.
     CannotHandOff,
+    /// No other node is serving, so its keys would have nowhere to go.
+    LastServer,
 }

@@ -151,6 +151,7 @@ fn describe_rejection(node: u16, rejection: Rejection) -> String {
         Rejection::Down => unchanged("is already down"),
         Rejection::CannotGrow => unchanged("can’t take more keys while it’s down"),
         Rejection::CannotHandOff => unchanged("can’t hand its keys to a server that is down"),
+        Rejection::LastServer => unchanged("has no other server to hand its keys to"),
         Rejection::Up => unchanged("is already up"),
         Rejection::SameWeight => unchanged("already has that weight"),
     }

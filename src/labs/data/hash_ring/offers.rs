@@ -5,6 +5,7 @@ use hb_sim::{ActionTarget, Offer};
 
 use super::HashRing;
 use super::declaration::{ADD, FAIL, RECOVER, REMOVE, RESIZE};
+use super::event::Rejection;
 use super::moment::{Focus, Moment};
 
 /// The weights that a server's menu offers, in percent.
@@ -15,8 +16,6 @@ const WEIGHTS: [(u32, &str); 4] = [
     (0, "Drain its keys"),
 ];
 
-const HANDOFF_BLOCKED: &str = "A server that would take its keys is down.";
-
 /// Returns the offers for a selection.
 pub(super) fn offers(world: &HashRing, selection: ActionTarget) -> Vec<Offer> {
     if selection == ActionTarget::World {
@@ -24,12 +23,10 @@ pub(super) fn offers(world: &HashRing, selection: ActionTarget) -> Vec<Offer> {
     }
     let Some(server) = world.node(selection.node()) else { return Vec::new() };
 
-    let reweight = |kind, weight| {
-        if world.is_handoff_blocked(server, weight) {
-            Offer::refuse(kind, HANDOFF_BLOCKED)
-        } else {
-            Offer::act(kind, selection)
-        }
+    let reweight = |kind, weight| match world.handoff_rejection(server, weight) {
+        Some(Rejection::LastServer) => Offer::refuse(kind, "No other server can take its keys."),
+        Some(_) => Offer::refuse(kind, "A server that would take its keys is down."),
+        None => Offer::act(kind, selection),
     };
 
     let mut offers = Vec::from([FAIL, RECOVER].map(|kind| Offer::act(&kind, selection)));

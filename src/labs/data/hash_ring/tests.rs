@@ -11,9 +11,12 @@ hb_test_support::lab_helpers!(HashRing);
 
 #[test]
 fn ring_can_be_emptied_and_refilled() {
-    assert_eq!(metric("nodes=1;do=1s:remove:n1", Metric::Serving), 0);
-    assert_eq!(metric("nodes=1;do=1s:remove:n1,2s:add:100%", Metric::LargestSharePermille), 1_000);
-    assert_eq!(violations("nodes=1;do=1s:remove:n1"), ["copy-up"]);
+    assert_eq!(metric("nodes=1;do=500ms:fail:n1,1s:remove:n1", Metric::Serving), 0);
+    assert_eq!(
+        metric("nodes=1;do=500ms:fail:n1,1s:remove:n1,2s:add:100%", Metric::LargestSharePermille),
+        1_000
+    );
+    assert_eq!(violations("nodes=1;do=500ms:fail:n1,1s:remove:n1"), ["copy-up"]);
 }
 
 #[test]
@@ -285,4 +288,16 @@ fn a_new_server_does_not_recover_the_keys_of_a_removed_one() {
 fn failing_a_drained_server_does_not_test_the_replicas() {
     let link = "replicas=1;do=1s:weigh:n1:0%,2s:fail:n1";
     assert_eq!(invariant_status(link, invariants::LIVE_REPLICA), InvariantStatus::NotTested);
+}
+
+#[test]
+fn the_last_server_keeps_its_keys() {
+    for action in ["remove:n1", "weigh:n1:0%"] {
+        let link = format!("nodes=1;do=1s:{action}");
+        assert_eq!(metric(&link, Metric::Serving), 1);
+        assert!(simulate(&link).transcript().contains("no other server"), "{link}");
+    }
+
+    let refilled = "nodes=1;do=1s:fail:n1,2s:remove:n1,3s:add:100%";
+    assert_eq!(metric(refilled, Metric::UnavailablePermille), 1_000);
 }

@@ -134,9 +134,19 @@ impl HashRing {
         self.change(id, EventKind::Joined { weight }, |ring| ring.add(node))
     }
 
+    /// Returns why a server can't give up the keys that it would lose at `weight`, if it can't.
+    pub(super) fn handoff_rejection(&self, node: Node, weight: u32) -> Option<Rejection> {
+        if self.is_handoff_blocked(node, weight) {
+            return Some(Rejection::CannotHandOff);
+        }
+
+        let is_last = node.is_serving() && self.serving() == 1;
+        (is_last && weight == 0).then_some(Rejection::LastServer)
+    }
+
     /// Returns whether shrinking a server to `weight` would pass some keys' last live replica to a
     /// server that is down, and so can't receive it.
-    pub(super) fn is_handoff_blocked(&self, node: Node, weight: u32) -> bool {
+    fn is_handoff_blocked(&self, node: Node, weight: u32) -> bool {
         let replicas = self.params.replicas;
         let before = self.ring();
         let is_shrinking = node.up && weight < node.weight;
@@ -158,8 +168,8 @@ impl HashRing {
 
     fn leave(&mut self, node: Node) -> Event {
         let id = node.id;
-        if self.is_handoff_blocked(node, 0) {
-            return self.reject(id, Rejection::CannotHandOff);
+        if let Some(rejection) = self.handoff_rejection(node, 0) {
+            return self.reject(id, rejection);
         }
 
         self.change(id, EventKind::Left, |ring| {
@@ -199,8 +209,8 @@ impl HashRing {
         if !node.up && weight > node.weight {
             return self.reject(node.id, Rejection::CannotGrow);
         }
-        if self.is_handoff_blocked(node, weight) {
-            return self.reject(node.id, Rejection::CannotHandOff);
+        if let Some(rejection) = self.handoff_rejection(node, weight) {
+            return self.reject(node.id, rejection);
         }
 
         let kind = EventKind::Reweighted { from: node.weight, to: weight };
@@ -391,7 +401,7 @@ impl World for HashRing {
             (ADD_ACTION, _) => self.next_free_id().is_some(),
             (FAIL_ACTION, Some(node)) => node.up,
             (RECOVER_ACTION, Some(node)) => !node.up,
-            (REMOVE_ACTION, Some(node)) => !self.is_handoff_blocked(node, 0),
+            (REMOVE_ACTION, Some(node)) => self.handoff_rejection(node, 0).is_none(),
             (RESIZE_ACTION, Some(_)) => true,
             _ => false,
         }

@@ -132,7 +132,10 @@ fn a_short_hash_has_the_remainders_of_the_whole_hash() {
 #[test]
 fn lost_keys_take_over_the_callout() {
     assert!(final_text("scenario=two-fail", "callout").contains("no live replica"));
-    assert!(final_text("nodes=1;do=1s:remove:n1", "callout").contains("No server is left"));
+    assert!(
+        final_text("nodes=1;do=500ms:fail:n1,1s:remove:n1", "callout")
+            .contains("No server is left")
+    );
 }
 
 #[test]
