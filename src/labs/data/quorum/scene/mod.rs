@@ -19,7 +19,7 @@ use self::layout::{BOX_OUTSET, Layout};
 pub use self::stats::{TrialSource, stats, stats_with};
 use super::moment::{self, Replica, shows_reader};
 use super::nodes::{Client, clients};
-use super::operations::{Focus, writes};
+use super::operations::{Focus, Progress, writes};
 use super::outcome::{Outcome, ReadResult};
 use super::{Quorum, READER, READER_2, WRITER, price};
 
@@ -203,6 +203,10 @@ impl Painter<'_> {
         let canvas = self.layout.canvas;
         let name = |node| self.world.protocol().node_name(node);
         let titles = match self.focus.write {
+            Some(write) if write.progress == Progress::Abandoned => {
+                let value = price(write.version);
+                [format!("Abandoned write of {value}"), "Abandoned".to_owned(), value]
+            }
             // Ana's own label is about her latest write.
             Some(write) if writes(self.world).any(|other| other.version > write.version) => {
                 let value = price(write.version);

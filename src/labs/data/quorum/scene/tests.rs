@@ -151,3 +151,9 @@ fn the_latency_is_that_of_the_latest_write() {
     let shown = stats_with(&history, Micros::from_millis(75), None);
     assert!(shown.contains(&Stat::new("Ana’s write", "–", Tone::Ink)), "{shown:?}");
 }
+
+#[test]
+fn an_abandoned_write_is_not_shown_as_waiting() {
+    let link = "w=3;r=3;do=0ms:crash-keep:n4,100ms:read:n1";
+    assert_eq!(final_text(link, "quorum/blue/title"), "Abandoned write of $25");
+}
