@@ -55,6 +55,10 @@ fn describe_cause(cause: Cause) -> String {
             "Ana’s other device is a new session, unaware of her write.".to_owned()
         }
         Cause::WindowExpired => "Ana reloaded after her leader read window had ended.".to_owned(),
+        Cause::NewSessionAfterWindow => {
+            "Ana’s other device is a new session, and her leader read window had ended too."
+                .to_owned()
+        }
         Cause::Moved { from, to } => format!(
             "The load balancer lost Cleo’s sticky session and moved her from {} to {}.",
             NAMES[from], NAMES[to]
@@ -66,6 +70,9 @@ fn describe_anomaly(cause: Option<Cause>, guarantee: Guarantee) -> &'static str 
     match (cause, guarantee) {
         (Some(Cause::NewSession), _) => "A new device is a new session, with no guarantee.",
         (Some(Cause::WindowExpired), _) => "The window ended before this follower caught up.",
+        (Some(Cause::NewSessionAfterWindow), _) => {
+            "It’s a new session, and the window had ended too."
+        }
         (Some(Cause::Moved { .. }), _) => "The load balancer lost Cleo’s sticky session.",
         (None, Guarantee::ReadYourWrites) => "The follower answered before Ana’s post got there.",
         (None, Guarantee::MonotonicReads) => "This follower was behind, so the post vanished.",

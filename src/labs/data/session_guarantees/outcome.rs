@@ -32,6 +32,8 @@ pub(super) enum Cause {
     NewSession,
     /// The read came too long after the write to go to the leader.
     WindowExpired,
+    /// Both of those, so removing either one wouldn't help.
+    NewSessionAfterWindow,
     /// The load balancer lost the sticky session, and moved it to another follower.
     Moved { from: Node, to: Node },
 }
@@ -87,7 +89,7 @@ impl Cause {
         let (guarantee, cause) = match page.routing {
             // The device that wrote would have gone to a follower too.
             Routing::EmptySession if is_after_window(store, page) => {
-                (Guarantee::ReadYourWrites, Self::WindowExpired)
+                (Guarantee::ReadYourWrites, Self::NewSessionAfterWindow)
             }
             Routing::EmptySession => (Guarantee::ReadYourWrites, Self::NewSession),
             Routing::WindowExpired => (Guarantee::ReadYourWrites, Self::WindowExpired),

@@ -94,11 +94,13 @@ fn a_second_device_distinguishes_the_user_from_the_session() {
 }
 
 #[test]
-fn a_second_device_is_blamed_only_within_the_window() {
+fn a_second_device_shares_the_blame_after_the_window() {
     let headline = |delay| {
         explanation_of(&format!("scenario=short-window;switch-device=on;delay={delay}")).headline
     };
 
     assert!(headline("48ms").contains("other device"));
+    assert!(!headline("48ms").contains("window had ended"));
+    assert!(headline("50ms").contains("other device"));
     assert!(headline("50ms").contains("window had ended"));
 }
