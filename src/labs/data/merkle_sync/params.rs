@@ -63,6 +63,8 @@ pub struct Params {
     pub levels: u32,
     /// The size of a key and its value, in bytes.
     pub entry_size: u32,
+    /// Whether the settings ask for more differences or levels than the keys allow.
+    pub is_capped: bool,
 }
 
 impl Params {
@@ -79,6 +81,7 @@ impl Params {
             selected_key: config.get(KEY) % keys,
             levels: config.get(LEVELS).min(keys.ilog2()),
             entry_size: config.get(SIZE),
+            is_capped: config.get(DIFFERENCES) > keys || config.get(LEVELS) > keys.ilog2(),
         }
     }
 
