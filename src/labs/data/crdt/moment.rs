@@ -3,13 +3,17 @@
 use hb_sim::{History, Micros};
 use hb_theory::clocks::vector;
 
+use super::counter::Counter;
 use super::data_types::{Edit, MAX_PHONES};
-use super::replicas::Merge;
-use super::{Crdt, Event, EventKind, Replicas, Value};
+use super::invariants::EditRecord;
+use super::replicas::{Merge, Phone};
+use super::{Crdt, Event, EventKind, Replicas, State, Value};
 
 /// The run at one time.
 pub struct Moment {
     pub replicas: Replicas,
+    /// The state that every phone started with.
+    initial: Option<State>,
     /// Each phone's latest edit.
     pub attempts: [Option<Attempt>; MAX_PHONES],
     /// Since the latest edit or partition: the last message on each link, and the last duplicate.
@@ -34,6 +38,7 @@ impl Moment {
     pub fn at(history: &History<Crdt>, at: Micros) -> Self {
         let mut moment = Self {
             replicas: history.world_at(at).replicas,
+            initial: history.start().replicas.phones().first().map(|phone| phone.state.clone()),
             attempts: Default::default(),
             deliveries: Vec::new(),
         };
@@ -82,6 +87,14 @@ impl Moment {
             .iter()
             .zip(phones.iter().skip(1))
             .all(|(left, right)| left.state.value() == right.state.value())
+    }
+
+    /// Returns what a phone's G-counter should have in `owner`'s entry, given the edits it has.
+    pub fn expected_entry(&self, phone: &Phone, owner: usize) -> Option<i64> {
+        let Some(State::Counter(Counter::GrowOnly(initial))) = &self.initial else { return None };
+        let known = self.replicas.edits().iter().filter(|edit| edit.is_included_in(phone.version));
+        let change: i64 = known.filter(|edit| edit.origin == owner).map(EditRecord::delta).sum();
+        Some(initial.get(owner)? + change)
     }
 
     /// Returns what a phone with every edit should show.

@@ -27,7 +27,7 @@ pub fn draw(history: &History<Crdt>, at: Micros, canvas: Canvas) -> Scene {
 
     for (index, phone) in moment.replicas.phones().iter().enumerate() {
         add_phone(&mut scene, layout, &moment, index, phone);
-        screen::add(&mut scene, layout, &moment.replicas, index, phone);
+        screen::add(&mut scene, layout, &moment, index, phone);
         add_edit(&mut scene, layout, &moment, index);
     }
     add_network(&mut scene, layout, &moment);
@@ -105,8 +105,8 @@ fn add_edit(scene: &mut Scene, layout: Layout, moment: &Moment, index: usize) {
     let tone = if attempt.is_accepted { tone_of(index) } else { Tone::Red };
     let center = bounds.above(layout.canvas.pick(27.0, 38.0));
     let pills = wording::attempts(moment.replicas.data(), attempt)
-        .map(|text| Pill::new(text, center, tone))
         .into_iter()
+        .map(|text| Pill::new(text, center, tone))
         .filter(|pill| pill.bounds().width() <= layout.pill_width());
 
     let has_pill = scene.add_first_that_fits(format!("{name}/edit"), pills);

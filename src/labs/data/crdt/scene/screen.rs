@@ -7,8 +7,9 @@ use super::layout::Layout;
 use super::{tone_of, wording};
 use crate::crdt::cart::ITEMS;
 use crate::crdt::counter::Counter;
+use crate::crdt::moment::Moment;
 use crate::crdt::replicas::Phone;
-use crate::crdt::{DataKind, Replicas, State, Value};
+use crate::crdt::{DataKind, State, Value};
 
 /// The number of entries, items, or rows of hearts that fit under the heading.
 const ROWS: usize = 4;
@@ -16,7 +17,7 @@ const HEARTS_PER_ROW: usize = 5;
 const MAX_HEARTS: usize = ROWS * HEARTS_PER_ROW;
 
 /// Draws the screen of the phone at `index`.
-pub fn add(scene: &mut Scene, layout: Layout, replicas: &Replicas, index: usize, phone: &Phone) {
+pub fn add(scene: &mut Scene, layout: Layout, moment: &Moment, index: usize, phone: &Phone) {
     let case = layout.phone(index);
     let inside = case.expanded(layout.canvas.pick(-6.0, -14.0));
     let list = Rect {
@@ -26,6 +27,7 @@ pub fn add(scene: &mut Scene, layout: Layout, replicas: &Replicas, index: usize,
     };
     let mut screen = Screen { scene, layout, index, list };
 
+    let replicas = &moment.replicas;
     let data = replicas.data();
     let value = phone.state.value();
     let expected = replicas.expected_value(phone);
@@ -40,10 +42,7 @@ pub fn add(scene: &mut Scene, layout: Layout, replicas: &Replicas, index: usize,
                     screen.footnote(wording::miscount(&value, &expected), Tone::Red);
                 }
                 Counter::GrowOnly(counts) if data == DataKind::Likes => {
-                    let owners = counts
-                        .iter()
-                        .enumerate()
-                        .flat_map(|(owner, count)| (0..*count).map(move |_| owner));
+                    let owners = like_owners(moment, phone, counts).into_iter();
                     // Hearts can't show a negative entry.
                     if counts.iter().all(|count| *count >= 0) {
                         screen.hearts(owners, expected.size());
@@ -59,6 +58,21 @@ pub fn add(scene: &mut Scene, layout: Layout, replicas: &Replicas, index: usize,
         }
         State::Text(text) => screen.text(&text.to_string()),
     }
+}
+
+/// Returns the phone that counted each like. Likes that were taken back come last, which is where
+/// extra hearts are drawn.
+pub(super) fn like_owners(moment: &Moment, phone: &Phone, counts: &[i64]) -> Vec<usize> {
+    let mut owners = Vec::new();
+    let mut taken_back = Vec::new();
+    for (owner, &count) in counts.iter().enumerate() {
+        let kept = moment.expected_entry(phone, owner).unwrap_or(count).max(0).min(count);
+        owners.extend((0..kept).map(|_| owner));
+        taken_back.extend((kept..count).map(|_| owner));
+    }
+
+    owners.extend(taken_back);
+    owners
 }
 
 /// Returns the text and color of each number that a counter stores for one phone.

@@ -76,3 +76,20 @@ fn hearts_are_drawn_only_if_they_add_up_to_the_count() {
     assert!(!has_hearts("scenario=likes;counter=sum"));
     assert!(!has_hearts("data=likes;counter=g-counter;do=1ms:line,2ms:subtract:n1:8"));
 }
+
+#[test]
+fn a_like_that_comes_back_is_the_extra_heart() {
+    let history =
+        simulate("scenario=likes;counter=g-counter;do=10ms:line,20ms:subtract:n1:1,30ms:line");
+    let moment = Moment::at(&history, history.end());
+
+    let owners = screen::like_owners(&moment, &moment.replicas.phones()[0], &[6, 4]);
+
+    assert_eq!(owners, [0, 0, 0, 0, 0, 1, 1, 1, 1, 0]);
+}
+
+#[test]
+fn a_narrow_label_keeps_the_typed_words() {
+    let scene = final_scene("scenario=text;do=10ms:line,30ms:type:n2:2");
+    assert_eq!(scene.text_of("B/edit").unwrap(), "“and jam”");
+}

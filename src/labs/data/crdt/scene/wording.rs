@@ -50,10 +50,10 @@ pub fn description(moment: &Moment, explanation: &Explanation) -> String {
 }
 
 /// Words an edit.
-pub fn attempts(data: DataKind, attempt: &Attempt) -> [String; 2] {
+pub fn attempts(data: DataKind, attempt: &Attempt) -> Vec<String> {
     let short = edit_label(&attempt.edit);
     if !attempt.is_accepted {
-        return [format!("✗ Rejected: {short}"), "✗ Rejected".to_owned()];
+        return vec![format!("✗ Rejected: {short}"), "✗ Rejected".to_owned()];
     }
 
     let long = match attempt.edit {
@@ -67,9 +67,12 @@ pub fn attempts(data: DataKind, attempt: &Attempt) -> [String; 2] {
         Edit::Remove(index) => format!("Remove {}", ITEMS[index]),
         Edit::Transfer { to, amount } => format!("Give {amount} to {}", name(to)),
         Edit::Splice(ref splice) if splice.insert.is_empty() => "Delete".to_owned(),
-        Edit::Splice(ref splice) => format!("Type “{}”", splice.insert.trim()),
+        Edit::Splice(ref splice) => {
+            let quoted = format!("“{}”", splice.insert.trim());
+            return vec![format!("Type {quoted}"), quoted, short];
+        }
     };
-    [long, short]
+    vec![long, short]
 }
 
 /// Words the verdict on a phone's value. There is none until the first edit.
