@@ -9,8 +9,8 @@ pub(super) mod wording;
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Callout, Canvas, Dot, Icon, Label, Link, Message, Partition, Pill, Rect, Route, Scene,
-    Sign, Symbol, Target, Tone,
+    Actor, Callout, Canvas, Dot, Icon, Label, Link, Message, Partition, Person, Pill, Rect, Route,
+    Scene, Sign, Symbol, Target, Tone,
 };
 use hb_sim::{ActionTarget, History, Micros, World};
 
@@ -25,8 +25,6 @@ use super::{Bank, Site};
 
 /// The color of the true balance, and of the messages between sites.
 pub(super) const CURRENT: Tone = Tone::Blue;
-/// The color of the clients.
-const CLIENT: Tone = Tone::Purple;
 /// The most messages in flight that are drawn.
 const MAX_MESSAGES: usize = 12;
 /// The size of the area that presses a switch.
@@ -152,7 +150,13 @@ impl Painter<'_> {
     /// Draws a client, with its latest request and the response.
     fn client(&mut self, site: Site) {
         let key = |part| format!("{}/{part}", site.name());
-        self.scene.add(key("client"), Actor::new(Icon::Person, self.layout.client(site), CLIENT));
+        let person = match site {
+            Site::West => Person::ANA,
+            Site::North => Person::CLEO,
+            Site::East => Person::BEN,
+        };
+        self.scene
+            .add(key("client"), Actor::new(Icon::Person, self.layout.client(site), person.tone));
 
         let request = self.bank.latest_request(site);
         let [(mut activity_at, activity_align), (result_at, result_align)] =
@@ -160,7 +164,7 @@ impl Painter<'_> {
         if request.is_none() {
             activity_at.y = self.layout.client(site).center().y;
         }
-        let activity = Label::new(wording::activity(request), activity_at, Tone::Ink);
+        let activity = Label::new(wording::activity(person.name, request), activity_at, Tone::Ink);
         self.scene.add(key("activity"), activity.align(activity_align));
 
         let route = self.layout.response(site);
@@ -174,7 +178,7 @@ impl Painter<'_> {
         self.scene.add(key("result"), if tone == Tone::Red { pill.filled() } else { pill });
 
         let link = match request.response {
-            None => Link::arrow(route.reversed(), CLIENT),
+            None => Link::arrow(route.reversed(), person.tone),
             // Money goes toward the bank, and a balance comes from it.
             Some(_) if request.is_payment => Link::arrow(route.reversed(), tone),
             Some(_) => Link::arrow(route, tone),
@@ -259,6 +263,10 @@ impl Painter<'_> {
             LinkState::Down => ("down", Tone::Red),
             LinkState::EastwardOnly | LinkState::WestwardOnly => ("one-way", Tone::Red),
         };
+        // Red would say that a healed link is still down.
+        let is_up = self.bank.can_deliver(west, east) && self.bank.can_deliver(east, west);
+        let tone = if is_up && state != LinkState::Up { Tone::Gray } else { tone };
+
         let sign = Symbol { sign: Sign::Power, center, size: 1.2 * radius, tone };
         self.scene.add(&key, Dot::new(center, radius, tone).hollow());
         self.scene.add(format!("{key}/sign"), sign);

@@ -73,3 +73,10 @@ fn an_outdated_update_leaves_no_arrow() {
     assert_eq!(scene.text_of("West-East/label").unwrap(), "update: $100");
     assert_eq!(scene.text_of("North-East/label"), None);
 }
+
+#[test]
+fn the_clients_are_the_people_in_the_chapter() {
+    assert_eq!(final_text("scenario=stale-read", "West/activity"), "Ana pays $200");
+    assert_eq!(final_text("scenario=stale-read", "North/activity"), "Cleo reads");
+    assert_eq!(final_text("scenario=stale-read", "East/activity"), "Ben reads");
+}

@@ -9,11 +9,11 @@ pub(super) fn link_name(west: Site, east: Site) -> String {
     format!("{}–{} link", west.name(), east.name())
 }
 
-pub(super) fn activity(request: Option<&ClientRequest>) -> String {
+pub(super) fn activity(name: &str, request: Option<&ClientRequest>) -> String {
     match request {
-        None => "Client".to_owned(),
-        Some(request) if request.is_payment => format!("Pays ${PRICE}"),
-        Some(_) => "Reads balance".to_owned(),
+        None => name.to_owned(),
+        Some(request) if request.is_payment => format!("{name} pays ${PRICE}"),
+        Some(_) => format!("{name} reads"),
     }
 }
 
