@@ -85,7 +85,7 @@ impl<'a> Outcome<'a> {
     /// Reads the run up to `at`. Returns `None` if it couldn't be simulated.
     pub fn at(history: &'a History<World>, at: Micros) -> Option<Self> {
         let moment = Moment::read(history.last(), at)?;
-        let status = status(&history.world_at(at), &moment);
+        let status = status(history, &moment);
 
         // A storm that has kept itself going without a fault isn't blamed on a later one.
         let has_failed_to_recover = history.is_violated(RECOVERS, at);
@@ -105,8 +105,9 @@ impl<'a> Outcome<'a> {
     }
 }
 
-fn status(world: &World, moment: &Moment<'_>) -> Status {
+fn status(history: &History<World>, moment: &Moment<'_>) -> Status {
     let at = moment.snapshot.at;
+    let world = &history.world_at(at);
     let latest = moment.snapshot.latest(Scope::Overall).filter(|_| moment.totals.started > 0);
     let Some(latest) = latest else { return Status::Starting };
 
@@ -127,7 +128,9 @@ fn status(world: &World, moment: &Moment<'_>) -> Status {
         match Disruption::at(world.recording(), at) {
             Disruption::NoneYet => Status::Down { since_fault: None },
             Disruption::EndedAt(end) if at.minus(end) >= latest.duration => {
-                Status::Down { since_fault: Some(at.minus(end)) }
+                // If it had already failed to recover, the latest fault may be irrelevant.
+                let is_new = !history.is_violated(RECOVERS, end);
+                Status::Down { since_fault: is_new.then(|| at.minus(end)) }
             }
             _ if latest.succeeded == 0 => Status::Interrupted,
             _ => Status::Degraded,

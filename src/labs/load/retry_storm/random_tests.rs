@@ -77,6 +77,6 @@ fn check_progress(sample: &Sample<'_, World>, outcome: &Outcome<'_>) {
         assert!(faults.all(|fault| matches!(fault, FaultKind::ErrorRate(_))));
     }
     if outcome.status == Status::Contention && !sample.has_action("crash") {
-        assert_eq!(sample.stat("Failed so far"), Some("0"));
+        assert_eq!(sample.stat("Gave up so far"), Some("0"));
     }
 }

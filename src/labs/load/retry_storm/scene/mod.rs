@@ -83,7 +83,7 @@ pub fn stats(history: &History<World>, at: Micros) -> Vec<Stat> {
     let is_impaired = moment.instances.iter().any(|instance| condition(instance).is_some());
     let label = if is_impaired { "Normal capacity" } else { "Service capacity" };
     let capacity = (!moment.is_burst).then(|| Stat::new(label, capacity, Tone::Ink));
-    let failed = Stat::new("Failed so far", format::number(failed as f64), Tone::Ink);
+    let failed = Stat::new("Gave up so far", format::number(failed as f64), Tone::Ink);
     [load].into_iter().chain(capacity).chain([failed]).collect()
 }
 

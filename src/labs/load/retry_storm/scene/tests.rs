@@ -109,3 +109,19 @@ fn the_load_does_not_strike_through_the_capacity_label() {
     assert_eq!(scene.text_of("chart/capacity/name"), None);
     assert_eq!(scene.text_of("chart/title").unwrap(), "Load (dashed: capacity)");
 }
+
+#[test]
+fn attempts_are_shown_failing_before_any_client_gives_up() {
+    let history = simulate("layers=2;backoff=1s;rate=50;length=5s;do=3s:crash:n1,3s:crash:n2");
+    let scene = draw(&history, history.end(), Canvas::Wide);
+    assert!(scene.text_of("failures/rate").unwrap().ends_with("errors/s"));
+
+    let stat = stats(&history, history.end()).pop().unwrap();
+    assert_eq!([stat.label, stat.value], ["Gave up so far", "0"]);
+}
+
+#[test]
+fn a_lasting_storm_is_not_dated_from_a_later_fault() {
+    let scene = last_scene("scenario=storm;length=7s;do=5500ms:slow:n1,6s:restore:n1");
+    assert!(scene.description().starts_with("The service is down: 700"));
+}

@@ -35,7 +35,7 @@ pub(super) fn failures(moment: &Moment<'_>) -> Option<String> {
 
     // Layers in between absorb most of the service's errors by retrying.
     let mut errors = moment.service_errors();
-    if !moment.proxies.is_empty() {
+    if !moment.proxies.is_empty() && moment.requests.failed() > 0 {
         errors = errors.min(moment.requests.failed());
     }
 
