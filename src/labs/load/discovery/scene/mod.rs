@@ -163,7 +163,8 @@ fn client(
         Entry::Removed if moment.now < client.drops_at => Label::note("ejected it", anchor),
         Entry::Removed if client.drops_at > moment.params.stopped_at() => {
             let lag = client.drops_at.minus(moment.params.stopped_at());
-            Label::new(format!("updated {} late", format::duration(lag)), anchor, Tone::Red)
+            let verb = layout.canvas.pick("", "updated ");
+            Label::new(format!("{verb}{} late", format::duration(lag)), anchor, Tone::Red)
         }
         Entry::Removed => Label::note("up to date", anchor),
     };

@@ -110,3 +110,10 @@ fn the_last_shutdown_of_a_long_deploy_shows_its_ejections() {
     assert!(moment.clients.iter().any(|client| client.drops_at > moment.now));
     assert_eq!(moment.callers_at(moment.now), 0);
 }
+
+#[test]
+fn a_deploys_losses_are_not_pinned_on_its_last_instance() {
+    assert!(
+        scene_at("refresh=1s;replace=2", 9).text_of("result").unwrap().ends_with("lost in all")
+    );
+}

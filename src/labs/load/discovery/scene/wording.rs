@@ -30,7 +30,8 @@ pub(super) fn condition(moment: &Moment<'_>) -> Option<(&'static str, Tone)> {
 /// Says what the shutdown has cost, once it has begun.
 pub(super) fn result(moment: &Moment<'_>) -> Option<(String, Tone)> {
     if moment.lost > 0 {
-        return Some((format!("✗ {} lost", count_of(moment.lost, "request")), Tone::Red));
+        let scope = if moment.params.replaced > 1 { " in all" } else { "" };
+        return Some((format!("✗ {} lost{scope}", count_of(moment.lost, "request")), Tone::Red));
     }
     // The totals lag by up to an interval, so they may not show what a stop costs yet.
     let is_exposed = moment.callers_at(moment.now) > 0 && moment.retried == 0;
