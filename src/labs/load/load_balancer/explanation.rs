@@ -90,6 +90,8 @@ fn describe(outcome: &Outcome) -> Explanation {
         )),
         Finding::Skipped { server } => Explanation::new(&result)
             .with_callout(format!("{} is still busy, so requests go elsewhere.", name(server))),
+        Finding::SlowStart { server } => Explanation::new(&result)
+            .with_callout(format!("Slow start is ramping up {}’s share.", name(server))),
         Finding::Routine { policy, has_exact_counts } => {
             Explanation::new(&result).with_callout(rule(policy, has_exact_counts))
         }

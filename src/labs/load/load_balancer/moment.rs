@@ -2,7 +2,7 @@
 
 use hb_service_lab::scene::{Instance, Snapshot};
 use hb_service_lab::{Period, Recording, ServiceWorld};
-use hb_service_sim::{Change, Event, Failure, FaultKind, Node, Scope, Stats};
+use hb_service_sim::{Change, Event, Failure, FaultKind, Node, Scope, Stats, Warmup};
 use hb_sim::{History, Micros, cast};
 
 use super::invariants::has_many_errors;
@@ -20,7 +20,7 @@ const HERD: usize = 20;
 /// A queue this long is backed up in a small pool.
 const SMALL_POOL_BACKLOG: usize = 2;
 /// A queue this long is backed up in a large pool, which runs at a higher utilization.
-const LARGE_POOL_BACKLOG: usize = 15;
+pub(super) const LARGE_POOL_BACKLOG: usize = 15;
 /// A server is a favorite if it has recently had more than this multiple of its fair share.
 const FAVORITE_RATIO: f64 = 2.5;
 /// A pool is clearly worse than the other if its latency or its failures are this much higher.
@@ -309,8 +309,7 @@ fn trouble(snapshot: &Snapshot<'_>, instance: &Instance, balancers: usize) -> Op
 /// Returns whether a server restarted too recently to be at full speed.
 fn is_warming(snapshot: &Snapshot<'_>, node: Node) -> bool {
     let Snapshot { recording, at, .. } = *snapshot;
-    let warmup = recording.setup.design.services.iter().find_map(|service| service.warmup);
-    let Some(warmup) = warmup.filter(|warmup| warmup.factor > 1.0) else { return false };
+    let Some(warmup) = warmup(recording) else { return false };
 
     // Only the first restart after a crash has any effect.
     let events = recording.events_until(at);
@@ -319,4 +318,10 @@ fn is_warming(snapshot: &Snapshot<'_>, node: Node) -> bool {
     let restart = crash
         .and_then(|index| events[index..].iter().find(|event| is_fault(event, FaultKind::Restart)));
     restart.is_some_and(|restart| at < restart.at.plus(warmup.duration))
+}
+
+/// Returns how the servers warm up, if they are slow when they start.
+pub(super) fn warmup(recording: &Recording) -> Option<Warmup> {
+    let warmup = recording.setup.design.services.iter().find_map(|service| service.warmup);
+    warmup.filter(|warmup| warmup.factor > 1.0)
 }

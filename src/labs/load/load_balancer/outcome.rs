@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use hb_service_lab::scene::Snapshot;
 use hb_service_lab::{FailureSource, Period, ServiceWorld};
 use hb_service_sim::{Change, Failure, FaultKind, Scope, Stats};
 use hb_sim::{History, Micros, cast};
 
 use super::invariants::FEW_ERRORS;
-use super::moment::{Pool, Server, Trouble};
+use super::moment::{LARGE_POOL_BACKLOG, Pool, Server, Trouble, warmup};
 use super::params::Policy;
 use super::world::{LoadBalancer, SERVER};
 
@@ -27,7 +28,7 @@ pub(super) struct Outcome {
     pub is_finished: bool,
     /// Whether [`FEW_ERRORS`] has been violated.
     pub has_too_many_errors: bool,
-    /// The servers that were slowed down, and are back to normal speed.
+    /// The servers that were slowed down or cold, and are back to normal speed.
     pub recovered: BTreeSet<usize>,
     /// What best accounts for the results.
     pub finding: Finding,
@@ -71,10 +72,12 @@ pub(super) enum Finding {
     QueueIgnored { server: usize },
     /// A queue is long, for no recorded reason. Without a server, it's the shared queue.
     Backlog { server: Option<usize>, queued: usize },
-    /// The queues are empty now, and this was the longest.
+    /// The backlog is gone, and this queue was the longest.
     Drained { server: usize, longest: usize },
     /// Least connections is passing over a slow server.
     Skipped { server: usize },
+    /// A server joined less than the slow start period ago.
+    SlowStart { server: usize },
     /// Nothing stands out.
     Routine { policy: Policy, has_exact_counts: bool },
 }
@@ -187,7 +190,9 @@ fn backlog(pool: &Pool<'_>) -> Option<Finding> {
     }
 
     let backed_up = pool.servers.iter().filter(|server| pool.is_backed_up(&server.instance));
-    let worst = backed_up.max_by_key(|server| server.instance.queued)?;
+    let Some(worst) = backed_up.max_by_key(|server| server.instance.queued) else {
+        return past_backlog(pool);
+    };
     let server = worst.index();
 
     // If every server has a queue, no policy could have avoided one.
@@ -205,6 +210,16 @@ fn backlog(pool: &Pool<'_>) -> Option<Finding> {
         _ if can_blame_report && holds_herd(pool, worst) => Finding::Herd { server },
         _ => Finding::Backlog { server: Some(server), queued: worst.instance.queued },
     })
+}
+
+/// Finds a finished run's longest queue, if it was a long one at a server that has recovered.
+fn past_backlog(pool: &Pool<'_>) -> Option<Finding> {
+    let worst = pool.servers.iter().max_by_key(|server| server.longest_queue)?;
+    let server = worst.index();
+    let longest = worst.longest_queue;
+
+    (pool.is_finished() && longest >= LARGE_POOL_BACKLOG && recovered(pool).contains(&server))
+        .then_some(Finding::Drained { server, longest })
 }
 
 /// Returns whether, since its queue was last empty, a server got far more requests than the others
@@ -232,18 +247,39 @@ fn holds_herd(pool: &Pool<'_>, server: &Server) -> bool {
 
 /// Finds what a pool without a problem is doing.
 fn routine(pool: &Pool<'_>) -> Finding {
+    if let Some(server) = ramping_up(pool) {
+        return Finding::SlowStart { server };
+    }
+
     match pool.servers.iter().find(|server| pool.is_skipping(server)) {
         Some(server) => Finding::Skipped { server: server.index() },
         None => Finding::Routine { policy: pool.policy, has_exact_counts: pool.has_exact_counts },
     }
 }
 
+/// Finds a working server whose share of the requests is still limited by slow start.
+fn ramping_up(pool: &Pool<'_>) -> Option<usize> {
+    let Snapshot { recording, at, .. } = pool.snapshot;
+    let services = recording.setup.design.services.iter();
+    let ramp = services.map(|service| service.balancer.slow_start).max()?;
+
+    let mut events = recording.events_until(at).iter();
+    let join = events.rfind(|event| event.change == Change::Fault(FaultKind::Register))?;
+    let server = pool.servers.get(join.node.instance)?;
+    let is_working = server.trouble.is_none() || server.is_slow();
+    (is_working && at < join.at.plus(ramp)).then_some(server.index())
+}
+
 fn recovered(pool: &Pool<'_>) -> BTreeSet<usize> {
-    let events = pool.snapshot.recording.events_until(pool.snapshot.at).iter();
-    events
-        .filter(
-            |event| matches!(event.change, Change::Fault(FaultKind::Slow(factor)) if factor > 1.0),
-        )
+    let Snapshot { recording, at, .. } = pool.snapshot;
+    recording
+        .events_until(at)
+        .iter()
+        .filter(|event| match event.change {
+            Change::Fault(FaultKind::Slow(factor)) => factor > 1.0,
+            Change::Fault(FaultKind::Register) => warmup(recording).is_some(),
+            _ => false,
+        })
         .map(|event| event.node.instance)
         .filter(|&server| pool.servers[server].trouble.is_none())
         .collect()

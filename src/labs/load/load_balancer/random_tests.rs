@@ -125,6 +125,9 @@ fn check_causes(sample: &Sample<'_, World>, outcome: &Outcome) {
             queued as u64 <= peak_queue(server.map_or(Scope::Overall, scope))
         }
         Finding::Drained { server, longest } => longest as u64 == peak_queue(scope(server)),
+        Finding::SlowStart { server } => {
+            has_had(server, |change| change == Change::Fault(FaultKind::Register))
+        }
         Finding::Routine { policy, .. } => policy == sample.world.params.policies()[outcome.pool],
     };
     assert!(is_confirmed, "{outcome:?}");

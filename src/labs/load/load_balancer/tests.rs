@@ -158,3 +158,17 @@ fn a_cold_server_is_logged_as_crashing_only_if_the_reader_crashes_it() {
         ["Server D isn’t in the pool yet", "Server D hasn’t started yet", "Server D crashes"]
     );
 }
+
+#[test]
+fn slow_start_is_credited_only_while_it_lasts() {
+    let run = "scenario=cold-server;bottom=round-robin;slow-start=30s";
+    assert_eq!(finding(&format!("{run};at=18s")), Finding::SlowStart { server: 9 });
+    assert!(matches!(finding(&format!("{run};at=41s")), Finding::Routine { .. }));
+}
+
+#[test]
+fn a_cold_servers_backlog_is_mentioned_after_it_has_cleared() {
+    let explanation = explanation_of("scenario=cold-server;slow=10;at=end");
+    assert!(explanation.headline.contains("Server J ran slowly earlier."));
+    assert!(explanation.callout.unwrap().ends_with("were stuck in Server J’s queue."));
+}
