@@ -62,7 +62,13 @@ impl Plot {
         let places = f64::from(moment.rate) * last.minus(first).0 as f64 / WINDOW.0 as f64;
         let squared_depth = places * area.height() / area.width();
         let depth = (1..).find(|&depth| f64::from(depth * (depth + 1)) > squared_depth);
-        let columns_per_window = moment.rate.div_ceil(depth.unwrap_or(1)).into();
+        let mut columns_per_window = u64::from(moment.rate.div_ceil(depth.unwrap_or(1)));
+
+        // A leaky bucket's requests look even only if they are a whole number of columns apart.
+        let share = moment.share as u64;
+        if moment.algorithm == Algorithm::LeakyBucket && (1..columns_per_window).contains(&share) {
+            columns_per_window = columns_per_window.next_multiple_of(share);
+        }
         let columns = column(first, columns_per_window)..column(last, columns_per_window) + 1;
 
         let mut heights = BTreeMap::<u64, u32>::new();
@@ -235,4 +241,26 @@ fn peak(scene: &mut Scene, plot: &Plot, moment: &Moment<'_>) {
     let reach = label(0.0).bounds().right;
     let x = left.midpoint(right).max(plot.bounds.left + reach).min(plot.bounds.right - reach);
     scene.add("timeline/peak", label(x));
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+    use crate::rate_limiter::RateLimiter;
+
+    hb_test_support::lab_helpers!(hb_service_lab::ServiceWorld<RateLimiter>);
+
+    #[test]
+    fn a_leaky_buckets_requests_are_evenly_spaced() {
+        let history = simulate("scenario=small-burst;algorithm=leaky-bucket");
+        let moment = Moment::read(history.last(), history.end());
+        let plot = Plot::new(Rect::new(0.0, 0.0, 600.0, 80.0), &moment);
+
+        let columns =
+            Vec::from_iter(moment.departures().map(|time| column(time, plot.columns_per_window)));
+        let gaps = BTreeSet::from_iter(columns.windows(2).map(|pair| pair[1] - pair[0]));
+        assert_eq!(gaps.len(), 1, "{columns:?}");
+    }
 }
