@@ -26,6 +26,8 @@ pub(super) struct Service {
     pub is_slow: bool,
     /// How many of its workers have a request.
     pub busy: u64,
+    /// How many of those are calling the next service.
+    pub calling: u64,
     /// How many of those are waiting for something that is broken or has run out of workers.
     pub stuck: u64,
     /// Its call to the next service, with that call's protections.
@@ -55,6 +57,7 @@ impl Service {
         let failure = failure_mode(recording, tier, at);
         let is_up = failure != Some(FailureMode::Down);
         let busy = world::latest(store, recording.component(tier.name), |stats| stats.busy.last);
+        let calling = if is_up { world::blocked(store, tier) } else { 0 };
         let mut faults =
             recording.nodes(tier.name).flat_map(|node| recording.active_faults(node, at));
 
@@ -63,7 +66,8 @@ impl Service {
             failure,
             is_slow: faults.any(|fault| matches!(fault, FaultKind::Slow(_))),
             busy: if is_up { busy } else { 0 },
-            stuck: if is_up && is_callee_in_trouble { world::blocked(store, tier) } else { 0 },
+            calling,
+            stuck: if is_callee_in_trouble { calling } else { 0 },
             call,
             attempts: attempts.unwrap_or_default(),
             breaker: has_breaker.then(|| breaker_state(recording, tier, at)),

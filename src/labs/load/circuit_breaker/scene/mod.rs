@@ -141,13 +141,20 @@ fn workers(scene: &mut Scene, service: &Service, layout: &Layout, pool: Rect) {
 
     let stuck = dots(service.stuck);
     let busy = dots(service.busy).max(stuck);
+
+    // A bulkhead holds only the workers that are making its call, so the rest fill from the right.
+    let bulkhead = service.call.as_ref().and_then(|call| call.bulkhead);
+    let on_left = if bulkhead.is_some() { dots(service.calling).min(busy) } else { busy };
+    let idle = on_left..all - (busy - on_left);
+    let working = (stuck..idle.start).chain(idle.end..all);
+
     let center = |dot| pool.column(dot / side, side).row(dot % side, side).center();
     let radius = 0.4 * pool.height() / side as f64;
     scene.add(format!("{key}/stuck"), crowd((0..stuck).map(center), radius, Tone::Red));
-    scene.add(format!("{key}/busy"), crowd((stuck..busy).map(center), radius, Tone::Blue));
-    scene.add(format!("{key}/idle"), crowd((busy..all).map(center), radius, Tone::Gray).faint());
+    scene.add(format!("{key}/busy"), crowd(working.map(center), radius, Tone::Blue));
+    scene.add(format!("{key}/idle"), crowd(idle.map(center), radius, Tone::Gray).faint());
 
-    if let Some(limit) = service.call.as_ref().and_then(|call| call.bulkhead) {
+    if let Some(limit) = bulkhead {
         let corners = outline(pool, side, dots(limit.into()));
         let edges = corners.into_iter().zip(corners.into_iter().cycle().skip(1));
         scene.add(format!("{key}/bulkhead"), Mark::lines(edges.map(Into::into), PROTECTION));
