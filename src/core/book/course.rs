@@ -136,6 +136,18 @@ pub struct Script {
     pub scene: Option<LiveScene>,
     /// What a demo shows beside the answer.
     pub answer_scene: Option<LiveScene>,
+    /// What a demo goes on to show after the answer.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub changes: Vec<PlannedChange>,
+}
+
+/// A variation on a demo's run, which gets a slide of its own.
+#[derive(Serialize, Deserialize, Clone, Debug, PartialEq)]
+pub struct PlannedChange {
+    /// What has changed, and what comes of it (block).
+    pub text: Markup,
+    /// The run with the change.
+    pub scene: LiveScene,
 }
 
 /// A run of a lab on a slide.

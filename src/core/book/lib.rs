@@ -64,7 +64,9 @@ pub use compile::{
     Book, Catalog, CatalogError, Difficulty, Experiment, Files, LabInfo, Problem, WorkedDesign,
     build, section_minutes,
 };
-pub use course::{Activity, Course, Courses, ItemKind, LiveScene, Script, Week, WeekItem};
+pub use course::{
+    Activity, Course, Courses, ItemKind, LiveScene, PlannedChange, Script, Week, WeekItem,
+};
 pub use curriculum::{
     Assessed, Curriculum, DesignProblem, ExerciseCard, Interview, LessonCard, METHOD_CHAPTER,
     MockInterview, RubricPoint, ScriptQuestion, Topic,

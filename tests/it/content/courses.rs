@@ -95,3 +95,19 @@ fn rejects_a_repeated_id() {
     let help = "rename it; first used at content/courses/basics.toml:12";
     check(&[(PATH, "", &course)], &[("ID `skew` is used twice", help)]);
 }
+
+#[test]
+fn checks_a_demos_planned_changes() {
+    let change = r#"{ text = "No skew.", run = "clock-skew;scenario=fast-clock;at=2ms" }"#;
+    let course = format!("{COURSE}changes = [{change}]");
+
+    let book = build_ok(&[(PATH, "", &course)]);
+    let scene = &book.courses.course("basics").unwrap().weeks[0].items[0].script.changes[0].scene;
+    assert_eq!(scene.run, "scenario=fast-clock;at=2ms");
+    assert_eq!(scene.controls, ["offset"]);
+
+    check(
+        &[(PATH, "", &course), (PATH, "fast-clock;at=2ms", "‸fast-clok;at=2ms")],
+        &[("lab `clock-skew` has no scenario `fast-clok`", "did you mean `fast-clock`?")],
+    );
+}

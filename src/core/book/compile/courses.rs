@@ -12,7 +12,7 @@ use super::{
     toml_table::{Table, TomlDocument},
     writer::Writer,
 };
-use crate::{Chapter, Course, ItemKind, LiveScene, Script, Week, WeekItem};
+use crate::{Chapter, Course, ItemKind, LiveScene, PlannedChange, Script, Week, WeekItem};
 use hb_study::{Assignment, AssignmentKind, ITEM_MINUTES};
 
 /// The kinds of agenda item and their names in TOML.
@@ -136,6 +136,9 @@ impl<'a> Parser<'a, '_> {
             let mut scene = |key| self.scene(&table.string(key, problems)?, &controls);
             script.scene = scene("run");
             script.answer_scene = scene("answer_run");
+
+            let changes = table.tables("changes", problems).into_iter();
+            script.changes = changes.filter_map(|change| self.change(change, &controls)).collect();
         }
         table.finish(problems);
 
@@ -146,6 +149,20 @@ impl<'a> Parser<'a, '_> {
             minutes: u16::try_from(minutes?).ok()?,
             script,
         })
+    }
+
+    /// Parses an entry of a demo's `changes`.
+    fn change(
+        &mut self,
+        mut table: Table<'_, 'a>,
+        controls: &[SourceText<'a>],
+    ) -> Option<PlannedChange> {
+        let problems = self.writer.ctx.problems;
+        let text = self.writer.block_or_empty(table.string("text", problems));
+        let run = table.string("run", problems);
+        table.finish(problems);
+
+        Some(PlannedChange { text, scene: self.scene(&run?, controls)? })
     }
 
     /// Reads the ID of a week or an agenda item, and reports one that is invalid or in `used`.
