@@ -157,3 +157,13 @@ fn a_moved_week_replaces_its_calendar_event() {
     let event = moved.split("BEGIN:VEVENT").find(|event| event.contains(id)).unwrap();
     assert!(event.contains("SEQUENCE:2\r\nDTSTART;VALUE=DATE:20270114"), "{event}");
 }
+
+#[test]
+fn a_postponement_updates_the_later_calendar_events() {
+    let text = export("/edit=1/break=1");
+    for (week, day) in [("scaling", "20270114"), ("clocks", "20270128"), ("design", "20270311")] {
+        let id = format!("UID:meeting-5f3a9c.{week}@");
+        let event = text.split("BEGIN:VEVENT").find(|event| event.contains(&id)).unwrap();
+        assert!(event.contains(&format!("SEQUENCE:1\r\nDTSTART;VALUE=DATE:{day}")), "{event}");
+    }
+}

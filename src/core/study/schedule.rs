@@ -12,7 +12,9 @@ use std::collections::BTreeMap;
 
 use super::codec::checksum;
 use super::formatting::{format_iso_day, parse_iso_date};
-use super::link_text::{self, Fields, escape, parse_id, parse_time, store, unescape};
+use super::link_text::{
+    self, Fields, MAX_LISTED, append, escape, parse_id, parse_time, store, unescape,
+};
 use super::{Arrangement, Meeting};
 
 /// The days from one weekly meeting to the next.
@@ -22,7 +24,7 @@ pub(super) const WEEK_SEPARATOR: char = '.';
 /// Keeps six hex digits for a group's ID.
 const GROUP_ID_MASK: u64 = 0xff_ffff;
 
-/// A course with a start date. It has one meeting a week.
+/// A course with a start date. It has one meeting a week, except during its breaks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Schedule {
     /// The course's ID.
@@ -32,8 +34,11 @@ pub struct Schedule {
     /// The IDs of the course's weeks, in their original order. They come from the book, not from a
     /// link.
     pub course_weeks: Vec<String>,
-    /// The date of the first meeting, as in `2027-01-14`.
+    /// The date of the first meeting, as in `2027-01-14`, before any postponement.
     pub start: String,
+    /// The weeks without a meeting, as numbers of weeks after the start. A break belongs to the
+    /// calendar and not to a topic, so reordering the topics doesn't move it.
+    pub breaks: Vec<u8>,
     /// The [`Meeting::time`] of every meeting.
     pub time: String,
     /// The [`Meeting::zone`] of every meeting.
@@ -71,14 +76,56 @@ impl Schedule {
         all.filter(|(week, _)| !kept.contains(week)).map(|(_, meeting)| meeting).collect()
     }
 
-    /// Pairs each of `weeks` with its meeting, a week after the one before.
+    /// Moves the meeting on `day`, and every later one, to the group's next date. Returns its new
+    /// date, or `None` if there is no such meeting.
+    pub fn postpone(&mut self, day: &str) -> Option<String> {
+        let (index, offset) = self.locate(day)?;
+        self.breaks.push(offset);
+        self.day_of(index)
+    }
+
+    /// Undoes [`Self::postpone`] for the meeting that is now on `day`. Returns its new date, or
+    /// `None` if it doesn't follow a break.
+    pub fn undo_postponement(&mut self, day: &str) -> Option<String> {
+        let (index, offset) = self.locate(day)?;
+
+        // Of the breaks since the previous meeting, remove the one that was added last.
+        let first = (0..offset).rev().take_while(|week| self.breaks.contains(week)).last()?;
+        let latest = self.breaks.iter().rposition(|week| (first..offset).contains(week))?;
+        self.breaks.remove(latest);
+        self.day_of(index)
+    }
+
+    /// Returns whether the meeting on `day` follows a break.
+    #[must_use]
+    pub fn is_postponed(&self, day: &str) -> bool {
+        let week_before = self.locate(day).and_then(|(_, offset)| offset.checked_sub(1));
+        week_before.is_some_and(|week| self.breaks.contains(&week))
+    }
+
+    /// Returns the index of the meeting on `day`, and its number of weeks after the start.
+    fn locate(&self, day: &str) -> Option<(usize, u8)> {
+        let index = self.meetings().iter().position(|(_, meeting)| meeting.day == day)?;
+        Some((index, self.offsets().nth(index)?))
+    }
+
+    fn day_of(&self, index: usize) -> Option<String> {
+        self.meetings().into_iter().nth(index).map(|(_, meeting)| meeting.day)
+    }
+
+    /// Iterates over the weeks that aren't breaks, as numbers of weeks after the start.
+    fn offsets(&self) -> impl Iterator<Item = u8> {
+        (0..=u8::MAX).filter(|offset| !self.breaks.contains(offset))
+    }
+
+    /// Pairs each of `weeks` with its meeting, in the next week that isn't a break.
     fn weekly(&self, weeks: Vec<String>) -> Vec<(String, Meeting)> {
         // Links and edits are validated, so only a schedule that hasn't started can lack a date.
         // Its weeks can still be listed.
         let start = parse_iso_date(&self.start).unwrap_or_default();
-        let meeting = |(index, week): (i64, String)| {
+        let meeting = |(offset, week): (u8, String)| {
             let meeting = Meeting {
-                day: format_iso_day(start + index * DAYS_PER_WEEK),
+                day: format_iso_day(start + i64::from(offset) * DAYS_PER_WEEK),
                 week_key: Some(format!("{}{WEEK_SEPARATOR}{week}", self.group)),
                 revision: self.revision,
                 time: self.time.clone(),
@@ -88,7 +135,7 @@ impl Schedule {
             };
             (week, meeting)
         };
-        (0..).zip(weeks).map(meeting).collect()
+        self.offsets().zip(weeks).map(meeting).collect()
     }
 
     /// Serializes the schedule in the format accepted by [`Schedule::parse`].
@@ -99,6 +146,7 @@ impl Schedule {
         fields.add("zone", &escape(&self.zone));
         fields.add("note", &escape(&self.note));
         fields.add_revision(self.revision);
+        fields.add_list("break", &self.breaks);
         self.weeks.write(&mut fields);
 
         for (week, changes) in &self.changes {
@@ -151,6 +199,10 @@ impl Schedule {
             "zone" => store(&mut self.zone, unescape(value)),
             "note" => store(&mut self.note, unescape(value)),
             "edit" => store(&mut self.revision, value.parse().ok()),
+            "break" => {
+                let offsets = value.split(',').map(|offset| offset.parse().ok());
+                append(&mut self.breaks, offsets, MAX_LISTED)
+            }
             _ => self.weeks.read(name, value),
         }
     }
@@ -196,6 +248,38 @@ mod tests {
 
         let skipped = schedule.skipped_meetings();
         assert_eq!(Vec::from_iter(skipped.iter().map(Meeting::key)), ["5f3a9c.a"]);
+    }
+
+    fn three_weeks(fields: &str) -> Schedule {
+        let link = format!("1/basics/5f3a9c/2027-03-01{fields}/end");
+        let course_weeks = ["a", "b", "c"].map(String::from).to_vec();
+        Schedule { course_weeks, ..Schedule::parse(&link).unwrap().0 }
+    }
+
+    fn days(schedule: &Schedule) -> Vec<String> {
+        schedule.meetings().into_iter().map(|(_, meeting)| meeting.day).collect()
+    }
+
+    #[test]
+    fn postponing_moves_the_later_meetings_too() {
+        let mut schedule = three_weeks("");
+        assert_eq!(schedule.postpone("2027-03-09"), None);
+        assert_eq!(schedule.postpone("2027-03-08").unwrap(), "2027-03-15");
+
+        assert_eq!(days(&schedule), ["2027-03-01", "2027-03-15", "2027-03-22"]);
+        assert!(schedule.is_postponed("2027-03-15") && !schedule.is_postponed("2027-03-22"));
+        assert!(schedule.to_text().ends_with("/break=1/end"));
+        assert_eq!(days(&three_weeks("/break=1/order=b,c,a")), days(&schedule));
+    }
+
+    #[test]
+    fn postponing_and_undoing_keep_another_break() {
+        let mut schedule = three_weeks("/break=1");
+        assert_eq!(schedule.postpone("2027-03-01").unwrap(), "2027-03-15");
+        assert_eq!(schedule.undo_postponement("2027-03-22"), None);
+
+        assert_eq!(schedule.undo_postponement("2027-03-15").unwrap(), "2027-03-01");
+        assert_eq!(schedule, three_weeks("/break=1"));
     }
 
     #[test]

@@ -6,6 +6,30 @@ use crate::support::session::{MOCK_CLIPBOARD, browser};
 use crate::support::task::Task;
 
 #[test]
+fn a_leader_postpones_a_meeting_in_three_actions() {
+    browser().with_script(MOCK_CLIPBOARD).run_test(|session| async move {
+        session.open("/group/").await;
+        session.set("[data-set=start]", "2099-01-01").await;
+        session.click("[data-command=start-course]").await;
+        session
+            .wait_until("the course is saved", "localStorage['happens-before']?.includes('2099')")
+            .await;
+
+        let mut leader = Task::start_at(&session, "/group/", 3).await;
+        leader.click("[data-week=clocks]").await;
+        session.wait_for_text(".group-when", "January 8").await;
+        leader.click("[data-command=postpone]").await;
+        session.wait_for_text(".group-when", "January 15").await;
+        session.wait_for_text("[data-week=replication]", "January 22").await;
+        leader.click("[data-command=copy-link]").await;
+        session.wait_until("the link has the break", "copied.at(-1)?.includes('/break=1/')").await;
+
+        session.click("[data-command=undo-postpone]").await;
+        session.wait_for_text(".group-when", "January 8").await;
+    });
+}
+
+#[test]
 fn a_member_follows_the_link_of_a_course_that_the_leader_changed() {
     browser().with_script(MOCK_CLIPBOARD).run_test(|session| async move {
         let mut leader = Task::start_at(&session, "/group/", 1).await;

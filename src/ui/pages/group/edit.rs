@@ -254,7 +254,7 @@ fn DetailsForm(open: OpenPlan) -> impl IntoView {
         let value = move || start.get().unwrap_or_default();
         view! {
             <label class="field">
-                <span>"First meeting"</span>
+                <span>"Start date"</span>
                 <input type="date" data-set="start" prop:value=value on:change=set_start />
             </label>
         }

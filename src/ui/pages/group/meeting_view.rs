@@ -9,6 +9,7 @@ use super::agenda_view::{Agenda, leader_notes};
 use super::dates::{format_countdown, format_meeting_time};
 use super::edit::EditPanel;
 use super::export::ExportResponses;
+use super::postpone::PostponeButtons;
 use super::preparation::preparation;
 use super::present::{Bookmark, Presenter};
 use super::responses::GroupResponses;
@@ -152,6 +153,7 @@ fn Tools(open: OpenPlan) -> impl IntoView {
             <button type="button" data-command="edit" hidden=is_damaged on:click=toggle_editing>
                 {edit_label}
             </button>
+            <PostponeButtons open />
             <button type="button" data-command="copy-link" hidden=is_damaged on:click=copy>
                 "Copy link"
             </button>

@@ -12,6 +12,7 @@ mod editor;
 mod export;
 mod meeting_view;
 mod offer;
+mod postpone;
 mod preparation;
 mod present;
 mod question;
