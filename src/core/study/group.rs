@@ -12,6 +12,7 @@
 //! mine                              the reader's own name
 //! mine/gone-comment                 the reader's own written answer to a question
 //! shared/2027-01-14                 the revision whose link was last copied or received
+//! leads/5f3a9c                      whether the reader leads that group, or a single meeting
 //! ```
 
 use std::collections::{BTreeMap, BTreeSet};

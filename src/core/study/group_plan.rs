@@ -139,6 +139,14 @@ impl GroupPlan {
         }
     }
 
+    /// Returns the key of whether the reader leads it.
+    fn leader_key(&self) -> String {
+        match self {
+            Self::Course(schedule) => format!("leads/{}", schedule.group),
+            Self::Meeting(meeting) => format!("leads/{}", meeting.day),
+        }
+    }
+
     /// Returns the key of the revision that the group is known to have.
     fn shared_key(&self) -> String {
         match self {
@@ -205,6 +213,18 @@ impl Document {
     #[must_use]
     pub fn mark_shared(&self, plan: &GroupPlan, now: u64) -> Self {
         self.group_delta(&plan.shared_key(), plan.revision().to_string(), now)
+    }
+
+    /// Returns whether the reader leads a plan. That only decides which controls they see first.
+    #[must_use]
+    pub fn leads(&self, plan: &GroupPlan) -> bool {
+        self.group.text(&plan.leader_key()) == Some("true")
+    }
+
+    /// Returns a delta that records whether the reader leads a plan.
+    #[must_use]
+    pub fn set_leads(&self, plan: &GroupPlan, leads: bool, now: u64) -> Self {
+        self.group_delta(&plan.leader_key(), leads.to_string(), now)
     }
 
     /// Returns whether a plan has been edited since its link was last copied or received.
@@ -337,6 +357,16 @@ mod tests {
         let doc = doc.merged(&doc.save_group_plan(&edited, 2));
 
         assert!(doc.conflicts_with(&plan("course=1/basics/5f3a9c/2027-01-14/edit=5/end")));
+    }
+
+    #[test]
+    fn leading_applies_to_one_group_and_is_not_shared() {
+        assert!(!opened(COURSE).leads(&plan(COURSE)));
+
+        let doc = opened(COURSE).set_leads(&plan(COURSE), true, 2);
+        assert!(doc.leads(&plan("course=1/basics/5f3a9c/2027-03-04/edit=2/end")));
+        assert!(!doc.leads(&plan("course=1/basics/other/2027-01-14/end")));
+        assert!(doc.only_responses().is_empty());
     }
 
     fn responses_to_first_week() -> Document {

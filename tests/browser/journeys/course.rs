@@ -49,6 +49,9 @@ fn a_member_follows_the_link_of_a_course_that_the_leader_changed() {
         session.execute("localStorage.clear()").await;
         session.goto(&links[1]).await;
         session.wait_until_ready().await;
+        session.find(".group-lead").await;
+        let is_hidden = "!document.querySelector('[data-command=edit]').checkVisibility()";
+        session.expect("a member doesn’t see the leader’s buttons", is_hidden).await;
         session.click(".group-next .primary").await;
         session.wait_until("the reading opens", "location.hash === '#later-write-lost'").await;
 

@@ -144,19 +144,21 @@ fn Tools(open: OpenPlan) -> impl IntoView {
 
     view! {
         <div class="buttons group-tools" class:is-editing=move || is_editing.get()>
-            <button type="button" data-command="present" hidden=is_editing on:click=present>
-                "Present"
-            </button>
             <button type="button" data-command="calendar" hidden=hides_calendar on:click=export>
                 "Add to calendar"
             </button>
-            <button type="button" data-command="edit" hidden=is_damaged on:click=toggle_editing>
-                {edit_label}
-            </button>
-            <PostponeButtons open />
             <button type="button" data-command="copy-link" hidden=is_damaged on:click=copy>
                 "Copy link"
             </button>
+            <LeaderTools open>
+                <button type="button" data-command="present" hidden=is_editing on:click=present>
+                    "Present"
+                </button>
+                <button type="button" data-command="edit" hidden=is_damaged on:click=toggle_editing>
+                    {edit_label}
+                </button>
+                <PostponeButtons open />
+            </LeaderTools>
             <strong class="group-reminder" role="status">
                 {reminder}
             </strong>
@@ -164,6 +166,30 @@ fn Tools(open: OpenPlan) -> impl IntoView {
             <span role="status">{open.status}</span>
         </div>
         {move || is_presenting.get().then(|| view! { <Presenter open bookmark on_exit /> })}
+    }
+}
+
+/// Collapses the leader's buttons for a member. Anyone can open them, since a group may take turns.
+#[component]
+fn LeaderTools(open: OpenPlan, children: Children) -> impl IntoView {
+    let leads = Memo::new(move |_| {
+        let plan = open.plan.get();
+        study_store::with(|doc| doc.leads(&plan))
+    });
+    let remember = move |event| {
+        let is_open = browser::is_open(&event);
+        if open.is_saved && leads.try_get_untracked() == Some(!is_open) {
+            let plan = open.plan.get_untracked();
+            study_store::update(|doc, now| doc.set_leads(&plan, is_open, now));
+        }
+    };
+    let is_open = move || leads.get() || open.is_editing.get();
+
+    view! {
+        <details class="group-lead" prop:open=is_open on:toggle=remember>
+            <summary hidden=open.is_editing>"For the leader"</summary>
+            <div>{children()}</div>
+        </details>
     }
 }
 

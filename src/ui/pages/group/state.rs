@@ -128,6 +128,7 @@ impl Group {
     /// Saves a new plan, copies its link, and shows it.
     pub fn start(self, plan: &GroupPlan) {
         study_store::update(|doc, now| doc.save_group_plan(plan, now));
+        study_store::update(|doc, now| doc.set_leads(plan, true, now));
         self.copy_link(plan);
         self.show(plan, None);
     }
