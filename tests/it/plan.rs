@@ -218,6 +218,7 @@ fn a_shorter_plan_updates_its_events_and_cancels_the_rest() {
 fn the_calendar_has_an_event_for_each_day() {
     let text = export(&mut goal(7, "senior", 60), 0);
     assert!(text.split("\r\n").all(|line| !line.contains('\n')), "{text}");
+    assert_eq!(text.lines().map(str::len).max(), Some(75), "{text}");
     let text = text.replace("\r\n ", "");
     assert_eq!(text.matches("BEGIN:VEVENT").count(), 7, "{text}");
     for expected in [

@@ -9,6 +9,10 @@ use hb_study::format_iso_day;
 
 /// The length of a day in seconds, ignoring changes of the UTC offset.
 pub(crate) const DAY_SECS: i64 = 86_400;
+/// The most bytes that a line may have, without its line break.
+const MAX_LINE_BYTES: usize = 75;
+/// What continues a long line on the next one.
+const FOLD: &str = "\r\n ";
 
 /// An entry in a calendar.
 #[derive(Clone, Debug)]
@@ -64,7 +68,25 @@ pub fn to_ics(name: &str, events: impl IntoIterator<Item = Event>, now: u64) -> 
         entry.push(Description::new(escape_text(event.description)));
         calendar.add_event(entry);
     }
-    calendar.to_string()
+    refold(&calendar.to_string())
+}
+
+/// Folds long lines again, because `ics` doesn't count the space that starts a continuation.
+fn refold(text: &str) -> String {
+    let mut folded = String::new();
+    for line in text.replace(FOLD, "").lines() {
+        let mut bytes = 0;
+        for character in line.chars() {
+            if bytes + character.len_utf8() > MAX_LINE_BYTES {
+                folded.push_str(FOLD);
+                bytes = ' '.len_utf8();
+            }
+            folded.push(character);
+            bytes += character.len_utf8();
+        }
+        folded.push_str("\r\n");
+    }
+    folded
 }
 
 /// Downloads a calendar file, and returns a message that says what happened.
