@@ -1,5 +1,7 @@
 //! Combines a study group's plan with the book's courses into an agenda and slides per meeting.
 
+use std::collections::BTreeSet;
+
 use crate::{Activity, Courses, ItemKind, Week, WeekItem};
 use hb_study::{GroupPlan, Meeting, Participant, Topic, agenda, parse_iso_date, rank_by_weakness};
 
@@ -105,6 +107,23 @@ impl Session {
         Some(AgendaItem { minutes, ..item })
     }
 
+    /// Lists the leader's edits to items that the week no longer has, if there are any.
+    pub fn describe_outdated_edits(&self) -> Option<String> {
+        let week = self.week.as_ref()?;
+        let Meeting { agenda, minutes, .. } = &self.meeting;
+        let current = self.item_ids();
+        let edited = agenda.ids().chain(minutes.keys());
+        let outdated: BTreeSet<_> = edited.filter(|id| !current.contains(id)).collect();
+
+        let describe = |id: &String| match minutes.get(id) {
+            _ if agenda.is_removed(id) => format!("removing “{id}”"),
+            Some(minutes) => format!("{minutes} min for “{id}”"),
+            None => format!("the position of “{id}”"),
+        };
+        let edits: Vec<_> = outdated.into_iter().map(describe).collect();
+        (!edits.is_empty()).then(|| format!("{}: {}", week.title, edits.join("; ")))
+    }
+
     /// Returns the agenda with the leader's changes.
     pub fn agenda(&self) -> Vec<AgendaItem> {
         let ids = self.meeting.agenda.kept(&self.item_ids());
@@ -176,6 +195,17 @@ impl Courses {
             Some(week_session(self.course(&schedule.course)?.week(&id)?, changes))
         };
         schedule.meetings().into_iter().filter_map(session).collect()
+    }
+
+    /// Removes the edits that [`Session::describe_outdated_edits`] lists.
+    pub fn drop_outdated_edits(&self, plan: &mut GroupPlan) {
+        for session in self.sessions(plan) {
+            let current = session.item_ids();
+            if let Some(meeting) = plan.meeting_mut(&session.meeting.day) {
+                meeting.agenda.retain(&current);
+                meeting.minutes.retain(|id, _| current.contains(id));
+            }
+        }
     }
 
     /// Returns what to prepare for a meeting, in order, without anything that this book lacks.

@@ -59,7 +59,7 @@ impl Arrangement {
             Rearrange::MoveUp => order.swap(index, index.checked_sub(1)?),
             Rearrange::MoveDown if index + 1 < order.len() => order.swap(index, index + 1),
             Rearrange::Remove if self.kept(defaults).len() > 1 => {
-                if !removed.iter().any(|other| other == id) {
+                if !self.is_removed(id) {
                     removed.push(id.to_owned());
                 }
             }
@@ -76,6 +76,18 @@ impl Arrangement {
     /// Iterates over the IDs that it mentions.
     pub fn ids(&self) -> impl Iterator<Item = &String> {
         self.order.iter().chain(&self.removed)
+    }
+
+    /// Forgets the IDs that the list no longer has.
+    pub fn retain(&mut self, defaults: &[String]) {
+        self.order.retain(|id| defaults.contains(id));
+        self.removed.retain(|id| defaults.contains(id));
+    }
+
+    /// Returns whether the leader has removed an entry.
+    #[must_use]
+    pub fn is_removed(&self, id: &str) -> bool {
+        self.removed.iter().any(|other| other == id)
     }
 
     /// Adds its fields to a link.

@@ -16,7 +16,7 @@ use super::responses::GroupResponses;
 use super::state::{Group, OpenPlan};
 use super::weeks::Weeks;
 use super::{absolute_url, calendar};
-use hb_book::Courses;
+use hb_book::{Courses, Session};
 use hb_components::dom::browser;
 use hb_components::panels::share::CopyStatus;
 use hb_components::site::{clock, study_store};
@@ -60,6 +60,7 @@ fn meeting(open: OpenPlan, is_course: bool) -> AnyView {
     view! {
         {header(open)}
         <Tools open />
+        {move || outdated_edits(open)}
         <div class="group-columns">
             <div>{first_column}</div>
             <div>
@@ -71,6 +72,38 @@ fn meeting(open: OpenPlan, is_course: bool) -> AnyView {
         {responses}
     }
     .into_any()
+}
+
+/// Lists the edits in a link that was made for an earlier version of the course.
+fn outdated_edits(open: OpenPlan) -> Option<AnyView> {
+    let weeks: Vec<_> =
+        open.sessions.read().iter().filter_map(Session::describe_outdated_edits).collect();
+    if weeks.is_empty() {
+        return None;
+    }
+    let weeks = weeks.into_iter().map(|text| view! { <li>{text}</li> }).collect_view();
+
+    // A member's edit would conflict with the leader's next link.
+    let plan = open.plan.get();
+    let is_read_only = !open.is_saved || !study_store::with(|doc| doc.leads(&plan));
+    let clear = move |_| {
+        browser::focus_selector("[data-command=copy-link]");
+        open.edit(|plan| open.courses.read_value().drop_outdated_edits(plan));
+    };
+
+    let view = view! {
+        <div class="storage-status group-notice" data-part="outdated" role="status">
+            <p>
+                "The course has been revised. Your group’s dates and its own items are the same, \
+                 but these edits no longer apply, because their agenda items are gone:"
+            </p>
+            <ul>{weeks}</ul>
+            <button type="button" data-command="drop-outdated" hidden=is_read_only on:click=clear>
+                "Remove them from the link"
+            </button>
+        </div>
+    };
+    Some(view.into_any())
 }
 
 /// Renders the meeting's title, date, goal, and note.
