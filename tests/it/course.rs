@@ -29,22 +29,29 @@ fn sessions(fields: &str) -> Vec<Session> {
 }
 
 #[test]
-fn every_week_is_an_hour_with_about_an_hour_of_preparation() {
+fn every_week_is_50_minutes_with_about_an_hour_of_preparation() {
     for session in sessions("") {
         let week = session.week.as_ref().unwrap();
         assert_eq!(
             session.agenda().iter().map(|item| item.minutes).sum::<u16>(),
-            60,
+            50,
             "{}",
             week.id
         );
 
-        let mut activities = courses().preparation(&session.meeting);
+        let activities = courses().preparation(&session.meeting);
         assert_eq!(activities.len(), week.prepare.len(), "{}", week.id);
+        assert!(activities.len() <= 5, "{}", week.id);
 
-        activities.retain(|activity| activity.assignment.kind != AssignmentKind::Exercise);
+        // A chapter marks the end of its main text, but not of an assigned section.
+        assert!(
+            week.prepare.iter().all(|task| task.kind != AssignmentKind::Section),
+            "{}",
+            week.id
+        );
+
         let minutes: u16 = activities.iter().map(|activity| activity.minutes).sum();
-        assert!((30..=120).contains(&minutes), "{} takes {minutes} minutes", week.id);
+        assert!((45..=70).contains(&minutes), "{} takes {minutes} minutes", week.id);
     }
 }
 
@@ -64,7 +71,7 @@ fn a_link_changes_the_weeks_the_agenda_and_the_preparation() {
     assert_eq!(agenda.last().unwrap().id, "demo.1");
 
     let preparation = courses().preparation(&sagas.meeting);
-    assert_eq!(preparation[0].url, "chapter/distributed-transactions/#charged-not-shipped");
+    assert_eq!(preparation[1].url, "chapter/distributed-transactions/");
     assert!(preparation.iter().any(|activity| activity.url == "chapter/crdts/"));
 }
 
@@ -75,7 +82,7 @@ fn the_slides_ask_each_question_before_answering_it() {
         panic!("the slides should open with the title and end with the next meeting");
     };
 
-    assert_eq!(items.len(), 12);
+    assert_eq!(items.len(), 10);
     for pair in items.chunks(2) {
         assert!(matches!(pair, [Slide::Ask(asked), Slide::Answer(answered)] if asked == answered));
     }
@@ -118,7 +125,7 @@ fn export(fields: &str) -> String {
 fn the_calendar_has_every_meeting_in_utc() {
     let timed = export("/time=1930/zone=_41merica_2f_4eew_5f_59ork");
     assert_eq!(timed.matches("BEGIN:VEVENT").count(), 8);
-    assert!(timed.contains("DTSTART:20270305T003000Z\r\nDURATION:PT60M"), "{timed}");
+    assert!(timed.contains("DTSTART:20270305T003000Z\r\nDURATION:PT50M"), "{timed}");
     assert!(timed.contains("DTSTAMP:20270111T090000Z") && !timed.contains("TZID"), "{timed}");
 
     assert!(export("").contains("DTSTART;VALUE=DATE:20270114\r\n"));
@@ -166,4 +173,42 @@ fn a_postponement_updates_the_later_calendar_events() {
         let event = text.split("BEGIN:VEVENT").find(|event| event.contains(&id)).unwrap();
         assert!(event.contains(&format!("SEQUENCE:1\r\nDTSTART;VALUE=DATE:{day}")), "{event}");
     }
+}
+
+#[test]
+fn a_link_to_the_earlier_course_keeps_its_dates_and_its_own_items() {
+    let mut plan = plan(
+        "/time=1830/edit=7/skip=clocks/week=replication/answer=explain-the-ring/assign=crdts.sets\
+         /try=saga;at=1ms/order=demo.1,majority-write,job-finds-no-order,promote-follower,\
+         east-cut-off,failed-write-appears,partition-plan/skip=east-cut-off\
+         /minutes=partition-plan:30,promote-follower:12",
+    );
+    // A warning would keep the link from being saved.
+    assert_eq!(courses().check(&plan), Ok(Vec::new()));
+
+    let before = courses().sessions(&plan);
+    let ids: Vec<_> = before.iter().map(|session| &session.week.as_ref().unwrap().id).collect();
+    assert_eq!(
+        ids,
+        ["scaling", "replication", "sharding", "consensus", "sagas", "resilience", "design"]
+    );
+
+    let week = &before[1];
+    assert_eq!((&*week.meeting.day, &*week.meeting.time), ("2027-01-21", "18:30"));
+    assert_eq!(week.agenda()[0].id, "demo.1");
+    assert_eq!(week.item("partition-plan").unwrap().minutes, 30);
+    for own in ["crdts.sets", "explain-the-ring"] {
+        assert!(courses().preparation(&week.meeting).iter().any(|task| task.assignment.id == own));
+    }
+
+    let outdated: Vec<_> = before.iter().filter_map(Session::describe_outdated_edits).collect();
+    let expected = "Consistency and replication: removing “east-cut-off”; \
+                    the position of “failed-write-appears”; the position of “job-finds-no-order”; \
+                    12 min for “promote-follower”";
+    assert_eq!(outdated, [expected]);
+
+    courses().drop_outdated_edits(&mut plan);
+    let after = courses().sessions(&plan);
+    assert_eq!(after[1].describe_outdated_edits(), None);
+    assert_eq!(after[1].agenda(), week.agenda());
 }

@@ -6,6 +6,22 @@ use crate::support::session::{MOCK_CLIPBOARD, browser};
 use crate::support::task::Task;
 
 #[test]
+fn an_older_link_says_which_edits_no_longer_apply() {
+    browser().run_test(|session| async move {
+        let course = "/group/#course=1/eight-weeks/5f3a9c/2099-01-01";
+        session.open(&format!("{course}/edit=1/week=scaling/skip=second-server/end")).await;
+        session.wait_for_text("[data-part=outdated]", "removing “second-server”").await;
+
+        session.click(".group-lead > summary").await;
+        session.find("[data-command=drop-outdated]:not([hidden])").await;
+        session.click("[data-command=drop-outdated]").await;
+        session
+            .wait_until("the link drops the edit", "location.hash.endsWith('/edit=2/end')")
+            .await;
+    });
+}
+
+#[test]
 fn a_leader_postpones_a_meeting_in_three_actions() {
     browser().with_script(MOCK_CLIPBOARD).run_test(|session| async move {
         session.open("/group/").await;
@@ -53,7 +69,9 @@ fn a_member_follows_the_link_of_a_course_that_the_leader_changed() {
         let is_hidden = "!document.querySelector('[data-command=edit]').checkVisibility()";
         session.expect("a member doesn’t see the leader’s buttons", is_hidden).await;
         session.click(".group-next .primary").await;
-        session.wait_until("the reading opens", "location.hash === '#later-write-lost'").await;
+        session
+            .wait_until("the reading opens", "location.pathname.endsWith('/time-and-clocks/')")
+            .await;
 
         session.goto(&links[0]).await;
         session.wait_for_text(".group-notice", "differs").await;
@@ -68,12 +86,12 @@ fn slides_reopen_where_the_leader_left_them() {
         session.open("/group/#course=1/eight-weeks/5f3a9c/2099-01-01/end").await;
         session.click("[data-command=present]").await;
         session.click(".presenter [data-command=next]").await;
-        session.wait_for_text(".presenter-position", "2 of 14").await;
+        session.wait_for_text(".presenter-position", "2 of 12").await;
 
         session.click(".presenter [data-command=exit]").await;
         session.wait_until("the slides close", "!document.querySelector('.presenter')").await;
         session.click("[data-command=present]").await;
-        session.wait_for_text(".presenter-position", "2 of 14").await;
+        session.wait_for_text(".presenter-position", "2 of 12").await;
     });
 }
 
@@ -87,8 +105,8 @@ fn every_slide_on_sagas_fits_a_projector() {
         let is_loaded = "!document.querySelector('.slide .lab-mount:not([data-ready])')";
         let fits = "[...document.querySelectorAll('.slide, .slide-text')]
             .every(part => part.scrollHeight <= part.clientHeight + 1)";
-        for number in 1..=14 {
-            let position = format!("{number} of 14");
+        for number in 1..=12 {
+            let position = format!("{number} of 12");
             session.wait_for_text(".presenter-position", &position).await;
             session.wait_until("the lab has loaded", is_loaded).await;
             session.expect("the notes are closed", "!document.querySelector('.shows-notes')").await;
