@@ -1,5 +1,7 @@
 //! Tests for presenting a lab.
 
+use fantoccini::key::Key;
+
 use crate::support::session::browser;
 use crate::support::{lab, scene};
 
@@ -71,5 +73,22 @@ fn fullscreen_parts_do_not_overlap_on_mobile() {
             (['.lab-headline', '.lab-stage', '.lab-player', '.lab-next-steps', '.lab-toolbar']
                 .map(part => document.querySelector(`.is-presenting ${part}`).getBoundingClientRect()))";
         session.wait_until("no elements overlap", no_overlap).await;
+    });
+}
+
+#[test]
+fn a_remote_reveals_the_outcome_from_a_slider() {
+    browser().run_test(|session| async move {
+        session.emulate_reduced_motion().await;
+        session.open(&lab::page("quorum")).await;
+        session.click("[data-command=full-screen]").await;
+        session.click("[data-command=ask]").await;
+        session.find(".workbench.is-voting").await;
+
+        session.execute("document.querySelector('.lab-player input[type=range]').focus()").await;
+        session.press_key(Key::PageDown).await;
+        session.find(".workbench:not(.is-voting)").await;
+        session.press_key(Key::PageUp).await;
+        session.find(".workbench.is-voting").await;
     });
 }

@@ -139,6 +139,18 @@ fn a_presenter_changes_steps_with_the_arrow_keys() {
 }
 
 #[test]
+fn a_remote_changes_steps_from_a_slider() {
+    browser().run_test(|session| async move {
+        open_step(&session, 1).await;
+        session.click("[data-command=full-screen]").await;
+        session.click(".is-presenting input[data-parameter=r]").await;
+
+        session.press_key(Key::PageDown).await;
+        session.find(".is-presenting .lesson[data-step='2']").await;
+    });
+}
+
+#[test]
 fn every_step_fits_the_screen_and_holds_its_scene_still() {
     // The button's width depends on its label, so only its right edge is compared.
     const POSITIONS: &str = "(([scene, next]) =>

@@ -66,6 +66,7 @@ pub(super) fn Workbench(
             class:lab-fullscreen=move || full_screen.is_active()
             class:is-presenting=move || full_screen.is_minimal()
             class:is-asking=move || guide.is_predicting()
+            class:is-voting=move || full_screen.is_minimal() && guide.question.is_open(playback)
             node_ref=full_screen.element
             id=format!("lab-{}", lab.id)
             data-lab=lab.id

@@ -5,19 +5,19 @@ use leptos::prelude::*;
 
 use crate::dom::browser;
 use crate::player::playback::Playback;
-use hb_sim::Run;
 use hb_sim::lesson::{Prediction, PredictionTask};
+use hb_sim::{Micros, Run};
 
 /// Context: the most recent question and its run. When presenting to a group, it is shown above the
 /// visualization.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct ActiveQuestion(RwSignal<Option<(String, Run)>>);
+pub struct ActiveQuestion(RwSignal<Option<(String, Run, Micros)>>);
 
 impl ActiveQuestion {
     /// Asks a question about the most recently opened run.
     pub(super) fn ask(self, playback: Playback, question: String) {
         playback.announce(&question);
-        self.0.set(Some((question, untrack(|| playback.initial_run()))));
+        self.0.set(Some((question, untrack(|| playback.initial_run()), playback.at_untracked())));
     }
 
     /// Withdraws the question.
@@ -28,8 +28,14 @@ impl ActiveQuestion {
     /// Returns the question, provided that its run is still the most recently opened one.
     #[must_use]
     pub fn question(self, playback: Playback) -> Option<String> {
-        let (question, run) = self.0.get()?;
+        let (question, run, _) = self.0.get()?;
         (run == playback.initial_run()).then_some(question)
+    }
+
+    /// Returns whether there is a question, and the run hasn't moved on since it was asked.
+    pub(crate) fn is_open(self, playback: Playback) -> bool {
+        let asked_at = self.0.read().as_ref().map(|(_, _, at)| *at);
+        asked_at.is_some_and(|at| playback.at() <= at) && self.question(playback).is_some()
     }
 
     /// Returns the prompt for a group: the run's note, or the question if there is no note.

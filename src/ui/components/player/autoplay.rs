@@ -6,6 +6,7 @@ use leptos::prelude::*;
 
 use super::playback::Playback;
 use crate::dom::browser;
+use crate::dom::remote::Direction;
 use hb_sim::{Kind, Micros, Parameter, Run, first_divergence};
 
 impl Playback {
@@ -41,6 +42,32 @@ impl Playback {
         } else {
             self.playing.set(false);
             self.seek(at);
+        }
+    }
+
+    /// Plays up to `at`, or jumps there if it's already playing.
+    pub(crate) fn advance_to(&self, at: Micros) {
+        if self.playing.get_untracked() {
+            self.playing.set(false);
+            self.seek(at);
+        } else {
+            self.play_until(at);
+        }
+    }
+
+    /// Goes to the nearest of [`Self::stops`] in a direction, or else to that end of the run.
+    pub(crate) fn go_to_stop(&self, direction: Direction) {
+        let now = self.at();
+        let stops = self.stops().into_iter().chain(self.scenario_stop());
+        match direction {
+            Direction::Forward if self.shows_result() => {}
+            Direction::Forward => {
+                self.advance_to(stops.filter(|at| *at > now).min().unwrap_or(Micros::END));
+            }
+            Direction::Back => {
+                self.playing.set(false);
+                self.seek(stops.filter(|at| *at < now).max().unwrap_or(Micros::ZERO));
+            }
         }
     }
 

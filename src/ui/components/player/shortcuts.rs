@@ -5,7 +5,7 @@ use leptos::html::Dialog;
 use leptos::prelude::*;
 
 use super::playback::Playback;
-use crate::dom::{browser, storage};
+use crate::dom::{browser, remote, storage};
 use crate::site::full_screen::FullScreen;
 
 /// The storage key that disables page-wide single-character shortcuts (`/`, `?`), which dictation
@@ -17,10 +17,11 @@ const CONTROLS: &str = "a, button, input, select, textarea, summary, dialog, [co
     [role=button], [role=slider], [tabindex='0']";
 
 /// The shortcuts listed in the dialog, with the character keys last.
-const SHORTCUTS: [(&str, &str); 7] = [
+const SHORTCUTS: [(&str, &str); 8] = [
     ("Space", "Play or pause"),
     ("→ and ←", "Step forward or back one event"),
     ("Home and End", "Jump to the start or end"),
+    ("Page Down and Page Up", "Go to the next or previous pause while presenting"),
     ("Escape", "Stop presenting"),
     ("Tab and Enter", "Select something in the scene"),
     ("R", "Reset the run"),
@@ -43,6 +44,10 @@ pub fn KeyboardShortcuts(
             }
         });
     });
+    remote::listen(
+        move || full_screen.covers_page(),
+        move |direction| playback.go_to_stop(direction),
+    );
 
     let close = move |_| {
         if let Some(dialog) = dialog.get_untracked() {

@@ -12,6 +12,7 @@ use leptos::prelude::*;
 use self::progress::Progress;
 use super::shell::StepRenderer;
 use crate::dom::browser;
+use crate::dom::remote::Direction;
 use crate::panels::compare::LabRenderer;
 use crate::player::figure_config::Figure;
 use crate::reactive::shared::Shared;
@@ -167,7 +168,17 @@ fn step_view(place: Place, index: usize, LabRenderer(render): LabRenderer) -> Op
     Some(render.run(run))
 }
 
-/// Lets the arrow keys, or a presenter's remote, go through the pauses and the steps.
+/// Moves a presented lesson through its pauses and its steps.
+fn move_presentation(place: &Place, progress: Progress, direction: Direction) {
+    let index = place.index.get();
+    match direction {
+        Direction::Forward if progress.next_stop().is_some() => progress.go_to_next_stop(),
+        Direction::Forward => place.open(place.last().min(index + 1)),
+        Direction::Back => place.open(index.saturating_sub(1)),
+    }
+}
+
+/// Handles Escape and the arrow keys in a presented lesson.
 fn handle_presenter_key(place: &Place, progress: Progress, event: &ev::KeyboardEvent) {
     let full_screen = place.full_screen;
     if !full_screen.covers_page() {
@@ -178,20 +189,17 @@ fn handle_presenter_key(place: &Place, progress: Progress, event: &ev::KeyboardE
         return;
     }
 
-    // A slider keeps its arrow keys, but a remote must work whatever has the focus.
-    let key = event.key();
-    let is_for_control = key.starts_with("Arrow")
-        && browser::target(event)
+    // A slider keeps its arrow keys.
+    let is_for_control = event.default_prevented()
+        || browser::target(event)
             .is_some_and(|target| browser::closest(&target, "input, select").is_some());
     if is_for_control || event.alt_key() || event.meta_key() {
         return;
     }
 
-    let index = place.index.get();
-    match key.as_str() {
-        "ArrowRight" | "PageDown" if progress.next_stop().is_some() => progress.go_to_next_stop(),
-        "ArrowRight" | "PageDown" => place.open(place.last().min(index + 1)),
-        "ArrowLeft" | "PageUp" => place.open(index.saturating_sub(1)),
+    match event.key().as_str() {
+        "ArrowRight" => move_presentation(place, progress, Direction::Forward),
+        "ArrowLeft" => move_presentation(place, progress, Direction::Back),
         _ => return,
     }
     event.prevent_default();

@@ -127,12 +127,8 @@ impl Progress {
 
     /// Plays to the next pause, or jumps there if it's already playing.
     pub fn go_to_next_stop(self) {
-        let Some(at) = self.next_stop() else { return };
-        if self.playback.playing.get_untracked() {
-            self.playback.playing.set(false);
-            self.playback.seek(at);
-        } else {
-            self.playback.play_until(at);
+        if let Some(at) = self.next_stop() {
+            self.playback.advance_to(at);
         }
     }
 

@@ -3,9 +3,9 @@
 use leptos::prelude::*;
 
 use super::progress::{Passage, Progress};
-use super::{Place, STEP_PREFIX, handle_presenter_key, player};
+use super::{Place, STEP_PREFIX, handle_presenter_key, move_presentation, player};
 use crate::controls::parameters::MainControls;
-use crate::dom::{browser, menus};
+use crate::dom::{browser, menus, remote};
 use crate::draw::shape::html;
 use crate::hydrate::control_group::ControlGroup;
 use crate::hydrate::hydration_boundary::HydrationBoundary;
@@ -62,6 +62,10 @@ pub(super) fn step(
             untrack(|| handle_presenter_key(&stored_place.get_value(), progress, &event));
         });
     });
+    remote::listen(
+        move || stored_place.read_value().full_screen.covers_page(),
+        move |direction| move_presentation(&stored_place.get_value(), progress, direction),
+    );
 
     let visualization = find_or_first(visualizations, &step.view).cloned();
     let view_id = visualization.as_ref().map_or("", |visualization| visualization.id);
