@@ -77,7 +77,8 @@ fn a_link_changes_the_weeks_the_agenda_and_the_preparation() {
 
 #[test]
 fn the_slides_ask_each_question_before_answering_it() {
-    let slides = sessions("/order=sagas")[0].slides(&[]);
+    let mut slides = sessions("/order=sagas")[0].slides(&[]);
+    slides.retain(|slide| !matches!(slide, Slide::Change(..)));
     let [Slide::Title, items @ .., Slide::Closing] = slides.as_slice() else {
         panic!("the slides should open with the title and end with the next meeting");
     };

@@ -33,7 +33,7 @@
 //!   depend on the engine.
 //! - `search/` is the full-text index.
 //! - `session.rs` combines a course with a study group's changes, to give each meeting its agenda
-//!   and slides (see `docs/courses.md`).
+//!   and slides (see `docs/courses.md`). `bookmark.rs` keeps the leader's place in them.
 //!
 //! # Invariants
 //!
@@ -41,6 +41,7 @@
 //!   every `Problem` that it found, each with a location and a suggested fix.
 //! - Content with problems is never published.
 
+mod bookmark;
 #[cfg(not(target_arch = "wasm32"))]
 mod compile;
 mod course;
@@ -59,6 +60,7 @@ pub mod search;
 mod session;
 mod skeleton;
 
+pub use bookmark::Bookmark;
 #[cfg(not(target_arch = "wasm32"))]
 pub use compile::{
     Book, Catalog, CatalogError, Difficulty, Experiment, Files, LabInfo, Problem, WorkedDesign,

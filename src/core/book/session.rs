@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::{Activity, Courses, ItemKind, Week, WeekItem};
+use crate::{Activity, Courses, ItemKind, PlannedChange, Week, WeekItem};
 use hb_study::{GroupPlan, Meeting, Participant, Topic, agenda, parse_iso_date, rank_by_weakness};
 
 /// One meeting of a group, whether it's a week of a course or the leader's own.
@@ -55,8 +55,26 @@ pub enum Slide {
     Ask(Prompt),
     /// An item's answer.
     Answer(Prompt),
+    /// One of the changes that follow a demo's answer.
+    Change(AgendaItem, PlannedChange),
     /// What to prepare for the next meeting.
     Closing,
+}
+
+impl Slide {
+    /// Returns the agenda item that it's part of.
+    pub fn item(&self) -> Option<&AgendaItem> {
+        match self {
+            Self::Ask(prompt) | Self::Answer(prompt) => Some(&prompt.item),
+            Self::Change(item, _) => Some(item),
+            Self::Title | Self::Closing => None,
+        }
+    }
+
+    /// Returns whether the room works on an exercise while it's shown.
+    pub fn sets_exercise(&self) -> bool {
+        matches!(self, Self::Ask(prompt) if prompt.item.subject.kind() == ItemKind::Exercise)
+    }
 }
 
 /// What a [`Slide`] asks or answers.
@@ -137,14 +155,19 @@ impl Session {
 
         for item in self.agenda() {
             let prompt = |question| Prompt { item: item.clone(), question };
-            match item.subject {
+            match &item.subject {
                 Subject::Chosen(Topic::Discussion) if !self.meeting.questions.is_empty() => {
                     for (index, _) in rank_by_weakness(&self.meeting, participants) {
                         let question = self.meeting.questions.get(index).cloned();
                         slides.extend(ask_and_answer(prompt(question)));
                     }
                 }
-                Subject::Written(_) | Subject::Chosen(Topic::Demo(_)) => {
+                Subject::Written(written) => {
+                    slides.extend(ask_and_answer(prompt(None)));
+                    let changes = written.script.changes.iter().cloned();
+                    slides.extend(changes.map(|change| Slide::Change(item.clone(), change)));
+                }
+                Subject::Chosen(Topic::Demo(_)) => {
                     slides.extend(ask_and_answer(prompt(None)));
                 }
                 Subject::Chosen(_) => slides.push(Slide::Ask(prompt(None))),

@@ -2,8 +2,11 @@
 
 use fantoccini::key::Key;
 
-use crate::support::session::{MOCK_CLIPBOARD, browser};
+use crate::support::session::{MOCK_CLIPBOARD, Session, browser};
 use crate::support::task::Task;
+
+/// An expression for the slide's position, as in `2 of 14`.
+const POSITION: &str = "document.querySelector('.presenter-position')?.textContent";
 
 #[test]
 fn an_older_link_says_which_edits_no_longer_apply() {
@@ -80,54 +83,119 @@ fn a_member_follows_the_link_of_a_course_that_the_leader_changed() {
     });
 }
 
+/// Presents the week on sagas at a projector's size, and returns the number of slides.
+async fn present_sagas(session: &Session) -> usize {
+    session.set_viewport(1280, 720).await;
+    session.open("/group/#course=1/eight-weeks/5f3a9c/2099-01-01/edit=1/order=sagas/end").await;
+    session.click("[data-command=present]").await;
+    wait_for_slide(session, 1).await;
+
+    let position = session.eval_string(POSITION).await;
+    position.strip_prefix("1 of ").unwrap().parse().unwrap()
+}
+
+async fn wait_for_slide(session: &Session, number: usize) {
+    let is_shown = format!(
+        "{POSITION}?.startsWith('{number} of ')
+            && !document.querySelector('.slide .lab-mount:not([data-ready])')"
+    );
+    session.wait_until(&format!("slide {number} has loaded"), &is_shown).await;
+}
+
 #[test]
 fn slides_reopen_where_the_leader_left_them() {
     browser().run_test(|session| async move {
-        session.open("/group/#course=1/eight-weeks/5f3a9c/2099-01-01/end").await;
-        session.click("[data-command=present]").await;
-        session.click(".presenter [data-command=next]").await;
-        session.wait_for_text(".presenter-position", "2 of 12").await;
+        present_sagas(&session).await;
+        session.press_key(Key::Right).await;
+        wait_for_slide(&session, 2).await;
 
-        session.click(".presenter [data-command=exit]").await;
+        session.reload().await;
+        wait_for_slide(&session, 2).await;
+
+        session.press_key(Key::Escape).await;
         session.wait_until("the slides close", "!document.querySelector('.presenter')").await;
+        session.reload().await;
         session.click("[data-command=present]").await;
-        session.wait_for_text(".presenter-position", "2 of 12").await;
+        wait_for_slide(&session, 2).await;
     });
 }
 
 #[test]
-fn every_slide_on_sagas_fits_a_projector() {
+fn a_remote_leads_a_whole_meeting() {
+    const FITS: &str = "[...document.querySelectorAll('.slide, .slide-text')]
+        .every(part => part.scrollHeight <= part.clientHeight + 1)";
+    const LABEL: &str = "document.querySelector('.slide .eyebrow').textContent";
+    const SHOWS_RESULT: &str = "[...document.querySelectorAll(
+        '.slide :is(.scene-stats, .scene-callout, .lab-outcome)')]
+        .some(part => part.checkVisibility({ visibilityProperty: true }))";
+
     browser().run_test(|session| async move {
-        session.set_viewport(1366, 768).await;
-        session.open("/group/#course=1/eight-weeks/5f3a9c/2099-01-01/edit=1/order=sagas/end").await;
-        session.click("[data-command=present]").await;
+        let count = present_sagas(&session).await;
+        for number in 1..=count {
+            wait_for_slide(&session, number).await;
+            session.expect(&format!("slide {number} fits"), FITS).await;
 
-        let is_loaded = "!document.querySelector('.slide .lab-mount:not([data-ready])')";
-        let fits = "[...document.querySelectorAll('.slide, .slide-text')]
-            .every(part => part.scrollHeight <= part.clientHeight + 1)";
-        for number in 1..=12 {
-            let position = format!("{number} of 12");
-            session.wait_for_text(".presenter-position", &position).await;
-            session.wait_until("the lab has loaded", is_loaded).await;
-            session.expect("the notes are closed", "!document.querySelector('.shows-notes')").await;
-            session.click("[data-command=notes]").await;
-            session.find(".shows-notes").await;
-            session.expect(&format!("slide {position} fits"), fits).await;
-
-            if number == 2 {
-                session.execute("document.querySelector('[data-parameter=retries]').focus()").await;
-                session.press_key(Key::Right).await;
-                session
-                    .wait_until("the slider moves", "document.activeElement.value === '1'")
-                    .await;
-                session.press_key(Key::PageDown).await;
-            } else {
-                session.press_key(Key::Right).await;
+            let label = session.eval_string(LABEL).await;
+            if label.starts_with("Demo") {
+                session.find(".slide .scene").await;
+                session.find(".slide a[href^='lab/']").await;
+                session.expect("nothing gives away the vote", &format!("!{SHOWS_RESULT}")).await;
+            } else if label == "With a change" {
+                session.wait_until("the result is shown", SHOWS_RESULT).await;
+            } else if label.starts_with("Group exercise") {
+                session.wait_for_text(".presenter-timer", "left").await;
             }
-        }
 
-        session.wait_for_text(".slide h2", "Next: Scaling").await;
-        session.press_key(Key::Escape).await;
-        session.wait_until("the slides close", "!document.querySelector('.presenter')").await;
+            // A slider would take the remote's keys if it could.
+            session.execute("document.querySelector('.slide input[type=range]')?.focus()").await;
+            session.press_key(Key::PageDown).await;
+        }
+        session.wait_for_text(".slide h2", "Next: ").await;
+
+        for number in (1..count).rev() {
+            session.press_key(Key::PageUp).await;
+            wait_for_slide(&session, number).await;
+        }
+    });
+}
+
+#[test]
+fn a_demos_slider_keeps_its_arrow_keys() {
+    browser().run_test(|session| async move {
+        present_sagas(&session).await;
+        session.click(".presenter [data-command=next]").await;
+        wait_for_slide(&session, 2).await;
+
+        session.execute("document.querySelector('[data-parameter=retries]').focus()").await;
+        session.press_key(Key::Right).await;
+        session.wait_until("the slider moves", "document.activeElement.value === '1'").await;
+    });
+}
+
+#[test]
+fn the_speaker_window_has_the_answer_and_moves_the_slides() {
+    browser().run_test(|session| async move {
+        present_sagas(&session).await;
+        let projector = session.window().await;
+        let speaker = session.click_to_open_window("[data-command=notes]").await;
+        wait_for_slide(&session, 1).await;
+
+        session.press_key(Key::PageDown).await;
+        session.wait_for_text(".speaker-next", "Answer").await;
+        session.wait_for_text(".presenter-timer", "left").await;
+        let notes = session.find(".speaker-notes p").await.html(true).await.unwrap();
+
+        session.switch_to_window(projector.clone()).await;
+        wait_for_slide(&session, 2).await;
+        let projected = session.find(".presenter").await.html(true).await.unwrap();
+        assert!(!projected.contains(&notes));
+
+        session.press_key(Key::PageDown).await;
+        session.switch_to_window(speaker).await;
+        wait_for_slide(&session, 3).await;
+
+        // The next test reuses this browser.
+        session.close_window().await;
+        session.switch_to_window(projector).await;
     });
 }

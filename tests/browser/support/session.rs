@@ -371,6 +371,23 @@ impl Session {
         window
     }
 
+    /// Clicks something that opens a window, and switches to that window.
+    pub async fn click_to_open_window(&self, selector: &str) -> WindowHandle {
+        let before = unwrap_command("windows", self.client.windows().await);
+        self.click(selector).await;
+
+        let after = unwrap_command("windows", self.client.windows().await);
+        let window = after.into_iter().find(|window| !before.contains(window));
+        let window = window.expect("the click should open a window");
+        self.switch_to_window(window.clone()).await;
+        window
+    }
+
+    /// Closes the current window. Switch to another one afterward.
+    pub async fn close_window(&self) {
+        unwrap_command("close window", self.client.close_window().await);
+    }
+
     /// Switches to another window.
     pub async fn switch_to_window(&self, window: WindowHandle) {
         unwrap_command("window", self.client.switch_to_window(window).await);

@@ -11,7 +11,7 @@ use crate::dom::scroll_anchor::anchor_controls;
 use crate::hydrate::hydration_boundary::HydrationBoundary;
 use crate::panels::share::open_requested_runs;
 use crate::player::figure_config::Figure;
-use crate::player::playback::Playback;
+use crate::player::playback::{Playback, Speed};
 use crate::player::playback_driver;
 use crate::player::player_bar::SimplePlayer;
 use crate::site::run_url::workbench_url;
@@ -42,6 +42,9 @@ pub fn view(
         let opens_at = untrack(|| playback.initial_run()).cursor;
         let end = if opens_at == Micros::ZERO { Micros::END } else { opens_at };
         playback.follow_controls(move || Micros::ZERO..end.max(playback.run().cursor));
+    }
+    if let Some(earlier) = &figure.plays_from {
+        play_from(playback, link::decode(playback.lab, earlier).run.cursor);
     }
 
     let visualization = find_or_first(visualizations, &figure.visualization);
@@ -109,6 +112,18 @@ pub fn view(
         </figure>
     }
     .into_any()
+}
+
+/// Plays from `start` up to the run's own cursor, once the figure is on the page.
+fn play_from(playback: Playback, start: Micros) {
+    let play = move || {
+        if start < playback.at() {
+            playback.speed_override.set(Some(Speed::Brief));
+            playback.seek(start);
+            playback.play_until(playback.initial_run().cursor);
+        }
+    };
+    Effect::new(move |_| untrack(play));
 }
 
 /// Says that the figure's goal is met, once the reader has seen it happen.

@@ -24,4 +24,7 @@ pub struct Figure {
     /// predict what happens next.
     #[serde(default)]
     pub events_only: bool,
+    /// A run in link format. The figure opens by playing from that run's cursor up to its own.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub plays_from: Option<String>,
 }

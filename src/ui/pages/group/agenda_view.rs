@@ -9,7 +9,7 @@ use crate::interview::{self, SHORT_MINUTES};
 use crate::library::Library;
 use crate::markup::HtmlBlock;
 use crate::practice::level;
-use hb_book::{AgendaItem, PageCard, Session, Subject, describe_missing};
+use hb_book::{AgendaItem, PageCard, PlannedChange, Session, Subject, describe_missing};
 use hb_components::site::run_url::{FRAGMENT_PREFIX, WatchMode, lab_url, lesson_url};
 use hb_study::{Demo, ITEM_MINUTES, Meeting, Topic};
 
@@ -54,7 +54,10 @@ fn AgendaRow(open: OpenPlan, kept: Memo<Vec<AgendaItem>>, id: String) -> impl In
     let kind = move || item.get().map(|item| item.subject.kind().label());
     let details = move || match item.get()?.subject {
         Subject::Chosen(topic) => Some(topic_details(&open.session.read().meeting, topic)),
-        Subject::Written(_) => None,
+        Subject::Written(written) => {
+            let scene = written.script.scene?;
+            Some(demo_details(Demo::parse(&format!("{};{}", scene.lab, scene.run))))
+        }
     };
     let controls = move || {
         open.is_editing.get().then(|| {
@@ -230,7 +233,7 @@ pub fn item_notes(subject: &Subject) -> AnyView {
             return view! { <HtmlBlock markup=item.script.notes.clone() /> }.into_any();
         }
         Subject::Chosen(Topic::Demo(_)) => {
-            "Take a vote before you press Play. Then change one setting at a time, and ask again."
+            "Take a vote before the next slide. Then change one setting at a time, and ask again."
         }
         Subject::Chosen(Topic::Discussion) => {
             "Give pairs two minutes, and have one pair answer aloud. Ask the others what they \
@@ -260,6 +263,7 @@ pub fn leader_notes(session: &Session) -> AnyView {
             Subject::Written(written) => Some(view! {
                 <HtmlBlock markup=written.script.ask.clone() class="group-quote" />
                 <HtmlBlock markup=written.script.answer.clone() class="group-quote" />
+                {written.script.changes.iter().map(change_quote).collect_view()}
             }),
             Subject::Chosen(_) => None,
         };
@@ -287,6 +291,10 @@ pub fn leader_notes(session: &Session) -> AnyView {
         </details>
     }
     .into_any()
+}
+
+fn change_quote(change: &PlannedChange) -> AnyView {
+    view! { <HtmlBlock markup=change.text.clone() class="group-quote" /> }.into_any()
 }
 
 #[cfg(test)]

@@ -11,7 +11,7 @@ use super::edit::EditPanel;
 use super::export::ExportResponses;
 use super::postpone::PostponeButtons;
 use super::preparation::preparation;
-use super::present::{Bookmark, Presenter};
+use super::present::{Cover, Presentation};
 use super::responses::GroupResponses;
 use super::state::{Group, OpenPlan};
 use super::weeks::Weeks;
@@ -146,13 +146,8 @@ fn header(open: OpenPlan) -> AnyView {
 fn Tools(open: OpenPlan) -> impl IntoView {
     let is_editing = open.is_editing;
 
-    let is_presenting = RwSignal::new(false);
-    let bookmark = StoredValue::new(Bookmark::default());
-    let present = move |_| is_presenting.set(true);
-    let on_exit = Callback::new(move |()| {
-        is_presenting.try_set(false);
-        request_animation_frame(|| browser::focus_selector("[data-command=present]"));
-    });
+    let cover = RwSignal::new(None);
+    let present = move |_| cover.set(Some(Cover::Slides));
 
     let export = move |_| {
         let plan = open.plan.get_untracked();
@@ -198,7 +193,7 @@ fn Tools(open: OpenPlan) -> impl IntoView {
             <CopyStatus copied=open.group.copied />
             <span role="status">{open.status}</span>
         </div>
-        {move || is_presenting.get().then(|| view! { <Presenter open bookmark on_exit /> })}
+        <Presentation open cover />
     }
 }
 

@@ -18,6 +18,8 @@ mod present;
 mod question;
 mod responses;
 mod slides;
+mod slideshow;
+mod speaker;
 mod state;
 mod suggestions;
 mod tasks;

@@ -24,6 +24,7 @@ use hb_study::{Demo, Meeting, Topic};
 const MAX_LARGE_WORDS: usize = 80;
 
 /// A meeting's slides, and what they draw on.
+#[derive(PartialEq)]
 pub struct Deck {
     pub slides: Vec<Slide>,
     session: Session,
@@ -69,32 +70,72 @@ enum Side {
     Answer,
 }
 
-/// Renders one of a deck's slides.
-pub fn view(deck: &Deck, index: usize) -> Option<AnyView> {
+fn content(deck: &Deck, index: usize) -> Option<Content> {
     let meeting = &deck.session.meeting;
-    let Content { label, title, body, notes, scene } = match deck.slides.get(index)? {
+    Some(match deck.slides.get(index)? {
         Slide::Title => opening(deck),
         Slide::Ask(prompt) => item(meeting, prompt, Side::Ask),
         Slide::Answer(prompt) => item(meeting, prompt, Side::Answer),
+        Slide::Change(item, change) => Content {
+            label: "With a change".to_owned(),
+            title: item_title(&item.subject, meeting),
+            body: block(&change.text),
+            notes: Some(item_notes(&item.subject)),
+            scene: Some(change.scene.clone()),
+        },
         Slide::Closing => closing(deck),
-    };
-    let notes = notes.map(|notes| {
+    })
+}
+
+/// Renders a slide for the leader: its text, its notes, and the next slide, which has any answer.
+pub fn speaker_view(deck: &Deck, index: usize) -> Option<AnyView> {
+    let Content { label, title, body, notes, .. } = content(deck, index)?;
+    let next = content(deck, index + 1).map(|next| {
         view! {
-            <div class="slide-notes" role="note">
-                {notes}
-            </div>
+            <section class="card speaker-next">
+                <p class="eyebrow">{format!("Next slide · {}", next.label)}</p>
+                <h3>{next.title}</h3>
+                {next.body}
+            </section>
         }
     });
+
+    let page = view! {
+        <div class="speaker-page">
+            <section class="card">
+                <p class="eyebrow">{format!("On screen · {label}")}</p>
+                <h2 tabindex="-1">{title}</h2>
+                {body}
+            </section>
+            <div class="speaker-notes" role="note">
+                {notes}
+            </div>
+            {next}
+        </div>
+    };
+    Some(page.into_any())
+}
+
+/// Returns the run beside the latest question, up to the slide at `index`.
+fn asked_run(deck: &Deck, index: usize) -> Option<String> {
+    let asked = deck.slides.get(..=index)?.iter().rposition(|slide| matches!(slide, Slide::Ask(_)));
+    Some(content(deck, asked?)?.scene?.run)
+}
+
+/// Renders a slide for the room.
+pub fn view(deck: &Deck, index: usize) -> Option<AnyView> {
+    let Content { label, title, body, scene, .. } = content(deck, index)?;
+    let is_voting = matches!(deck.slides.get(index)?, Slide::Ask(_));
     let has_scene = scene.is_some();
-    let scene = scene.map(|scene| view! { <SceneFigure scene /> });
+    let scene =
+        scene.map(|scene| view! { <SceneFigure scene plays_from=asked_run(deck, index) /> });
 
     let slide = view! {
-        <div class="slide" class:lab-layout=has_scene>
+        <div class="slide" class:lab-layout=has_scene class:is-voting=is_voting>
             <div class="slide-text">
                 <p class="eyebrow">{label}</p>
                 <h2 tabindex="-1">{title}</h2>
                 <div class="slide-body">{body}</div>
-                {notes}
             </div>
             {scene}
         </div>
@@ -193,14 +234,9 @@ fn chosen(meeting: &Meeting, topic: Topic, side: Side) -> (AnyView, Option<LiveS
         return (topic_details(meeting, topic), None);
     };
 
-    let text = match (side, demo) {
-        (Side::Ask, Demo::Lesson(_)) => "Play the run. What does each step show?".to_owned(),
-        (Side::Ask, Demo::Run(_)) => {
-            demo.question().unwrap_or_else(|| "What will happen next?".to_owned())
-        }
-        (Side::Answer, _) => {
-            "This is how the run ends. Which setting would change that?".to_owned()
-        }
+    let text = match side {
+        Side::Ask => demo.question().unwrap_or_else(|| "What will happen next?".to_owned()),
+        Side::Answer => "This is how the run ends. Which setting would change that?".to_owned(),
     };
     let scene = LiveScene {
         lab: demo.lab().to_owned(),
@@ -208,7 +244,10 @@ fn chosen(meeting: &Meeting, topic: Topic, side: Side) -> (AnyView, Option<LiveS
         visualization: demo.visualization().map(str::to_owned),
         controls: Vec::new(),
     };
-    ((paragraph(&text), topic_details(meeting, topic)).into_any(), Some(scene))
+
+    // The scene has its own link to the lab.
+    let lesson_link = matches!(demo, Demo::Lesson(_)).then(|| topic_details(meeting, topic));
+    ((paragraph(&text), lesson_link).into_any(), Some(scene))
 }
 
 /// Renders an interview question, or its short answer, once it has loaded.
@@ -243,11 +282,12 @@ fn paragraph(text: &str) -> AnyView {
 
 /// A lab's live scene, with its controls and its player.
 #[component]
-fn SceneFigure(scene: LiveScene) -> impl IntoView {
+fn SceneFigure(scene: LiveScene, plays_from: Option<String>) -> impl IntoView {
     let figure = Figure {
         visualization: scene.visualization.unwrap_or_default(),
         controls: scene.controls,
         has_playback: true,
+        plays_from,
         ..Figure::default()
     };
     let html = text::run_placeholder(&scene.lab, &scene.run, "", &figure);

@@ -265,6 +265,13 @@ impl OpenPlan {
         self.sessions.read().iter().position(|session| session.meeting.day == day)
     }
 
+    /// Returns the date of the meeting with this [`Meeting::key`].
+    pub fn day_of(self, key: &str) -> Option<String> {
+        let sessions = self.sessions.read();
+        let session = sessions.iter().find(|session| session.meeting.key() == key)?;
+        Some(session.meeting.day.clone())
+    }
+
     /// Returns the meeting's place in its course, as in `Week 2 of 8`.
     pub fn week_label(self) -> Option<String> {
         let is_course = self.session.read().week.is_some();

@@ -176,6 +176,7 @@ pub fn figure_config(figure: &LiveFigure) -> Figure {
         click_action: figure.click_action.clone(),
         goal: None,
         events_only: false,
+        plays_from: None,
     }
 }
 

@@ -1,0 +1,151 @@
+//! The leader's place in a meeting's slides, and the time that each agenda item has taken.
+//!
+//! Times are in milliseconds since the Unix epoch.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use crate::Slide;
+
+/// How long an untouched bookmark lasts, so that a rehearsal doesn't carry over to the meeting.
+const LIFETIME_MS: u64 = 2 * 60 * 60 * 1_000;
+
+/// What the projector and the speaker window share.
+#[derive(Serialize, Deserialize, Clone, Debug, Default, PartialEq, Eq)]
+pub struct Bookmark {
+    /// The meeting's [`hb_study::Meeting::key`].
+    pub meeting: String,
+    /// The index of the slide on screen.
+    pub index: usize,
+    /// When that slide appeared.
+    shown_at: u64,
+    /// The milliseconds spent on each agenda item before then, by its ID.
+    spent: BTreeMap<String, u64>,
+}
+
+impl Bookmark {
+    /// Returns where to start presenting: here, unless it's stale, finished, or another meeting's.
+    #[must_use]
+    pub fn reopen(self, meeting: &str, slides: &[Slide], now: u64) -> Self {
+        let is_unfinished = self.index < slides.len().saturating_sub(1);
+        if self.meeting == meeting && is_unfinished && self.is_recent(now) {
+            self
+        } else {
+            Self { meeting: meeting.to_owned(), shown_at: now, ..Self::default() }
+        }
+    }
+
+    /// Returns whether its meeting could still be going on.
+    pub fn is_recent(&self, now: u64) -> bool {
+        now.saturating_sub(self.shown_at) < LIFETIME_MS
+    }
+
+    /// Moves by a number of slides, if there is one there.
+    pub fn step(&mut self, by: isize, slides: &[Slide], now: u64) {
+        let next = self.index.checked_add_signed(by);
+        let Some(next) = next.filter(|next| *next < slides.len()) else {
+            return;
+        };
+
+        if let Some(item) = slides.get(self.index).and_then(Slide::item) {
+            self.spent.insert(item.id.clone(), self.elapsed(&item.id, now));
+        }
+        self.index = next;
+        self.shown_at = now;
+    }
+
+    /// Gives the current agenda item all of its time again.
+    pub fn restart_timer(&mut self, slides: &[Slide], now: u64) {
+        if let Some(item) = slides.get(self.index).and_then(Slide::item) {
+            self.spent.remove(&item.id);
+        }
+        self.shown_at = now;
+    }
+
+    /// Returns the seconds that the current agenda item has left, which are negative in overtime.
+    pub fn seconds_left(&self, slides: &[Slide], now: u64) -> Option<i64> {
+        let item = slides.get(self.index)?.item()?;
+        let elapsed = i64::try_from(self.elapsed(&item.id, now) / 1_000).ok()?;
+        Some(i64::from(item.minutes) * 60 - elapsed)
+    }
+
+    fn elapsed(&self, current_item: &str, now: u64) -> u64 {
+        let earlier = self.spent.get(current_item).copied().unwrap_or(0);
+        earlier.saturating_add(now.saturating_sub(self.shown_at))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{ItemKind, LiveScene, Markup, PlannedChange, Script, Session, Week, WeekItem};
+
+    /// Returns the slides of two one-minute demos, each with one change.
+    fn slides() -> Vec<Slide> {
+        let change = PlannedChange { text: Markup::default(), scene: LiveScene::default() };
+        let demo = |id: &str| WeekItem {
+            id: id.to_owned(),
+            kind: ItemKind::Demo,
+            title: String::new(),
+            minutes: 1,
+            script: Script { changes: vec![change.clone()], ..Script::default() },
+        };
+        let week = Week {
+            id: "clocks".to_owned(),
+            title: String::new(),
+            about: String::new(),
+            prepare: Vec::new(),
+            notes: Markup::default(),
+            items: vec![demo("skew"), demo("drift")],
+        };
+        Session { week: Some(week), ..Session::default() }.slides(&[])
+    }
+
+    fn at_slide(index: usize) -> Bookmark {
+        Bookmark { meeting: "clocks".to_owned(), index, ..Bookmark::default() }
+    }
+
+    #[test]
+    fn a_demos_timer_runs_through_its_answer_and_its_change() {
+        let slides = slides();
+        let mut bookmark = at_slide(1);
+        bookmark.step(1, &slides, 20_000);
+        bookmark.step(1, &slides, 50_000);
+        assert!(matches!(slides[bookmark.index], Slide::Change(..)));
+        assert_eq!(bookmark.seconds_left(&slides, 65_000), Some(-5));
+
+        bookmark.step(1, &slides, 65_000);
+        assert_eq!(bookmark.seconds_left(&slides, 65_000), Some(60));
+    }
+
+    #[test]
+    fn only_a_restart_resets_an_items_timer() {
+        let slides = slides();
+        let mut bookmark = at_slide(1);
+        bookmark.step(-1, &slides, 20_000);
+        bookmark.step(1, &slides, 30_000);
+        assert_eq!(bookmark.seconds_left(&slides, 30_000), Some(40));
+
+        bookmark.restart_timer(&slides, 35_000);
+        assert_eq!(bookmark.seconds_left(&slides, 35_000), Some(60));
+    }
+
+    #[test]
+    fn stops_at_both_ends() {
+        for (index, by) in [(0, -1), (7, 1)] {
+            let mut bookmark = at_slide(index);
+            bookmark.step(by, &slides(), 0);
+            assert_eq!(bookmark.index, index);
+        }
+    }
+
+    #[test]
+    fn reopens_only_a_meeting_that_is_under_way() {
+        let reopen = |index, meeting, now| at_slide(index).reopen(meeting, &slides(), now).index;
+        assert_eq!(reopen(6, "clocks", 1_000), 6);
+        assert_eq!(reopen(7, "clocks", 1_000), 0);
+        assert_eq!(reopen(6, "sagas", 1_000), 0);
+        assert_eq!(reopen(6, "clocks", LIFETIME_MS), 0);
+    }
+}
