@@ -4,8 +4,9 @@ use serde_json::json;
 
 use super::Script;
 use super::peers::{
-    ALL, LOG_START, NONE, ONE_HEARTBEAT, Peers, ensure, forbid, heartbeat, violation, vote,
+    ALL, Call, LOG_START, NONE, ONE_HEARTBEAT, Peers, ensure, forbid, heartbeat, violation, vote,
 };
+use crate::Lane;
 use crate::failure::Result;
 
 /// The scripts for the first stage, in the order that they run.
@@ -21,6 +22,7 @@ pub const SCRIPTS: &[Script] = &[
     Script::new("a candidate loses", 5, candidate_loses),
     Script::new("a reply with a higher term", 3, reply_with_higher_term),
     Script::new("a leader is replaced", 3, leader_is_replaced),
+    Script::new("each election counts its own votes", 5, votes_do_not_carry_over),
 ];
 
 pub const TIMEOUT_RULE: &str = "A follower that hears from no leader for an election timeout \
@@ -242,6 +244,51 @@ fn leader_is_replaced(peers: &mut Peers<'_>) -> Result {
 
     peers.expect_accept(2, &vote(term + 1, (9, term)), HIGHER_TERM_RULE)?;
     expect_step_down(peers)
+}
+
+/// Ends n1's elections in every way, because its code may clear the votes in only some of them.
+fn votes_do_not_carry_over(peers: &mut Peers<'_>) -> Result {
+    // The first one times out.
+    let term = grant_one_vote(peers, 2, 0)?;
+    let term = grant_one_vote(peers, 3, term)?;
+
+    // n5 wins the second.
+    peers.expect_accept(5, &heartbeat(term), CURRENT_LEADER_RULE)?;
+    let term = grant_one_vote(peers, 4, term)?;
+
+    // A higher term ends the third.
+    peers.expect_accept(5, &heartbeat(term + 1), NEW_LEADER_RULE)?;
+    grant_one_vote(peers, 2, term)?;
+
+    // n1 wins a later one, and is then replaced.
+    let term = peers.elect()?;
+    peers.expect_accept(5, &heartbeat(term + 1), HIGHER_TERM_RULE)?;
+    grant_one_vote(peers, 4, term)?;
+    Ok(())
+}
+
+/// Lets only `voter` answer n1's first election after `previous_term`, and checks that n1 doesn't
+/// win. Returns the election's term.
+fn grant_one_vote(peers: &mut Peers<'_>, voter: Lane, previous_term: u64) -> Result<u64> {
+    let term = peers.await_election(previous_term, TIMEOUT_RULE)?.term();
+
+    // The voter's request may have arrived already, or still be in flight.
+    let is_granted = |call: &Call| call.is_vote() && call.to == voter && call.term() == term;
+    for call in std::mem::take(&mut peers.calls).into_iter().filter(is_granted) {
+        peers.answer(&call);
+    }
+    peers.run(COUNTING_TIME, &is_granted)?;
+
+    let recording = &peers.simulator.recording;
+    forbid(
+        recording.first_report(|report| report["type"] == "leader" && report["term"] == term),
+        format!("n1 became leader of term {term} without a majority."),
+        &format!(
+            "Only n{voter} voted for it in that term, and it needs three votes of five. Votes from \
+             earlier terms don’t count, so start each election with only the candidate’s own."
+        ),
+    )?;
+    Ok(term)
 }
 
 /// Checks that n1 stops sending heartbeats, and later starts an election as a follower would.
