@@ -8,7 +8,8 @@ import {
 import { useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { attachToFacingSides } from "./arrows.js";
-import { downloadFile, downloadImage, isValid } from "./drawing.js";
+import { downloadFile, downloadImage } from "./drawing.js";
+import { filterPaste, openFile, preparePaste } from "./imports.js";
 import { FONT, SHAPES, createShape, freeSpot } from "./shapes.js";
 
 // A phone starts zoomed out, so that two components fit side by side.
@@ -47,7 +48,9 @@ function cancel(event) {
 // `drawing` is `{ elements }`, and a new one replaces what is on the board.
 export function Board({ drawing, name, theme, onChange }) {
   const [api, setApi] = useState();
+  const [notice, setNotice] = useState("");
   const frame = useRef();
+  const fileInput = useRef();
   const shown = useRef(drawing);
   const zoom = { value: matchMedia(NARROW_SCREEN).matches ? NARROW_ZOOM : 1 };
   const hasFitted = useRef(false);
@@ -157,6 +160,46 @@ export function Board({ drawing, name, theme, onChange }) {
     }
   };
 
+  // The board takes every paste on the page that isn't into a text field.
+  useEffect(() => {
+    if (!api) return;
+
+    const prepare = (event) => {
+      if (document.activeElement.matches("textarea, input:read-write")) return;
+      setNotice(preparePaste(event, frame.current.querySelector(".excalidraw")));
+    };
+    addEventListener("paste", prepare, { capture: true });
+    return () => removeEventListener("paste", prepare, { capture: true });
+  }, [api]);
+
+  const handlePaste = (data) => {
+    setNotice(filterPaste(data));
+    return data.elements?.length !== 0;
+  };
+
+  const open = async (file) => {
+    if (!file) return;
+    setNotice(await openFile(api, file));
+    api.scrollToContent(undefined, FIT);
+    frame.current?.querySelector(".excalidraw").focus();
+  };
+
+  const handleFileChoice = ({ target }) => {
+    open(target.files[0]);
+    // Otherwise, choosing the same file again wouldn't be a change.
+    target.value = "";
+  };
+
+  const handleDrop = (event) => {
+    cancel(event);
+    open(event.dataTransfer.files[0]);
+  };
+
+  const dismissNotice = () => {
+    setNotice("");
+    frame.current.querySelector(".excalidraw").focus();
+  };
+
   const exportWith = (download) => () => download(api.getSceneElements(), name);
 
   return (
@@ -182,7 +225,7 @@ export function Board({ drawing, name, theme, onChange }) {
           event.target.matches("canvas") && renameSelectedComponent(event)
         }
         onContextMenuCapture={(event) => event.target.matches("canvas") && cancel(event)}
-        onDropCapture={cancel}
+        onDropCapture={handleDrop}
       >
         <Excalidraw
           excalidrawAPI={setApi}
@@ -192,12 +235,15 @@ export function Board({ drawing, name, theme, onChange }) {
           validateEmbeddable={false}
           UIOptions={UI_OPTIONS}
           onChange={handleChange}
-          onPaste={({ elements = [] }) => elements.every(isValid)}
+          onPaste={handlePaste}
           onLinkOpen={(_element, event) => event.preventDefault()}
         >
           <MainMenu>
             <MainMenu.Item onSelect={() => api.scrollToContent(undefined, FIT)}>
               Zoom to fit
+            </MainMenu.Item>
+            <MainMenu.Item onSelect={() => fileInput.current.click()}>
+              Open Excalidraw file
             </MainMenu.Item>
             <MainMenu.Item onSelect={exportWith(downloadImage)}>Download image</MainMenu.Item>
             <MainMenu.Item onSelect={exportWith(downloadFile)}>
@@ -206,6 +252,17 @@ export function Board({ drawing, name, theme, onChange }) {
           </MainMenu>
         </Excalidraw>
       </div>
+      <div className="whiteboard-notice" role="status">
+        {notice && (
+          <p className="design-notice">
+            {notice}
+            <button type="button" onClick={dismissNotice}>
+              Dismiss
+            </button>
+          </p>
+        )}
+      </div>
+      <input type="file" hidden ref={fileInput} onChange={handleFileChoice} />
     </>
   );
 }

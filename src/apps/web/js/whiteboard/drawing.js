@@ -33,7 +33,7 @@ const DOWNLOAD_MS = 10_000;
 const isSupported = (element) => TYPES.has(element.type);
 const isInRange = (value) => Number.isFinite(value) && Math.abs(value) <= MAX_COORDINATE;
 
-// Returns whether an element from storage or the clipboard can go on the board.
+// Returns whether an element from storage, a file, or the clipboard can go on the board.
 export function isValid(element) {
   const { x, y, width, height, points = [] } = element;
   return isSupported(element) && [x, y, width, height, ...points.flat()].every(isInRange);
@@ -57,6 +57,11 @@ export function parse(text) {
   const { elements } = JSON.parse(text);
   if (!elements.every(isValid)) throw new Error("invalid element");
 
+  return restore(elements);
+}
+
+// Returns elements from storage or a file, without links or references to missing elements.
+export function restore(elements) {
   const withoutLinks = elements.map((element) => ({ ...element, link: null }));
   return restoreElements(withoutLinks, null, { repairBindings: true });
 }
