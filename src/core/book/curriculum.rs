@@ -107,8 +107,9 @@ pub struct Interview {
     pub estimates: Vec<Estimate>,
     /// What a mid-level, a senior, and a staff answer cover. Each adds to the one before.
     pub levels: [Vec<RubricPoint>; 3],
-    /// What a partner asks about the candidate's design, most important first, with good answers.
-    pub design_questions: Vec<FollowUp>,
+    /// What the interviewer asks about the design, most important first, with good answers. None
+    /// has the ID of a follow-up.
+    pub design_questions: Vec<ScriptQuestion>,
     /// What the interviewer asks next, with good answers.
     pub follow_ups: Vec<ScriptQuestion>,
     /// A requirement that the interviewer changes partway through, with a good response.
@@ -133,6 +134,8 @@ pub struct RubricPoint {
     pub text: Markup,
     /// The section of the worked design that explains it.
     pub section: Heading,
+    /// The ID of the question that brings it up, or [`Self::CHANGE`].
+    pub raised_by: Option<String>,
 }
 
 impl RubricPoint {
@@ -150,7 +153,7 @@ pub enum Assessed {
     Level(usize),
     /// The response to the changed requirement.
     Change,
-    /// The answer to the follow-up with this [`ScriptQuestion::id`].
+    /// The answer to the design question or follow-up with this [`ScriptQuestion::id`].
     FollowUp(String),
 }
 

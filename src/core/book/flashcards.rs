@@ -53,9 +53,9 @@ fn worked_design_cards(worked_design: &WorkedDesign) -> Vec<Card> {
             short: Markup(Some(answer)),
         },
     };
-    let exchange_card = |part: Assessed, exchange: &FollowUp| {
+    let exchange_card = |part: Assessed, anchor: &str, exchange: &FollowUp| {
         let answer = format!("<p>{}</p>\n", exchange.answer.as_str());
-        card(part, "follow-ups", exchange.prompt.as_str(), answer)
+        card(part, anchor, exchange.prompt.as_str(), answer)
     };
 
     let mut cards = Vec::new();
@@ -66,10 +66,15 @@ fn worked_design_cards(worked_design: &WorkedDesign) -> Vec<Card> {
         cards.push(card(Assessed::Level(level), "levels", question, answer));
     }
 
-    for question in &script.follow_ups {
-        cards.push(exchange_card(Assessed::FollowUp(question.id.clone()), &question.exchange));
+    let lists =
+        [("high-level-design", &script.design_questions), ("follow-ups", &script.follow_ups)];
+    for (anchor, questions) in lists {
+        for question in questions {
+            let part = Assessed::FollowUp(question.id.clone());
+            cards.push(exchange_card(part, anchor, &question.exchange));
+        }
     }
-    cards.push(exchange_card(Assessed::Change, &script.change));
+    cards.push(exchange_card(Assessed::Change, "follow-ups", &script.change));
     cards
 }
 

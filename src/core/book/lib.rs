@@ -51,6 +51,7 @@ mod estimate;
 mod flashcards;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod html;
+mod interviewer;
 mod lab_flashcard;
 #[cfg(not(target_arch = "wasm32"))]
 mod link_notes;

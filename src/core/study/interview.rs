@@ -59,6 +59,8 @@ pub enum Field {
     Design,
     /// The response to the changed requirement.
     Change,
+    /// The IDs of the follow-ups that the interviewer has asked, in order, separated by spaces.
+    FollowUps,
     /// The answer to the follow-up with this ID.
     FollowUp(String),
     /// Not empty once the interview has ended.
@@ -86,6 +88,7 @@ impl Field {
             Self::Api => "api",
             Self::Design => "design",
             Self::Change => "change",
+            Self::FollowUps => "follow-ups",
             Self::FollowUp(id) => &format!("follow-up-{id}"),
             Self::Finished => "finished",
             Self::Covered => "covered",

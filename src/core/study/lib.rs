@@ -125,7 +125,7 @@ const MAX_CARDS: usize = 3_000;
 const MAX_PLAN_ENTRIES: usize = 10;
 /// Six participants with six questions produce about 50 entries per meeting.
 const MAX_GROUP_ENTRIES: usize = 600;
-/// A mock interview has up to 25 entries.
+/// A mock interview has up to 35 entries.
 const MAX_INTERVIEW_ENTRIES: usize = 900;
 /// Each mock interview has one, and may have a damaged copy.
 const MAX_DRAWINGS: usize = 40;

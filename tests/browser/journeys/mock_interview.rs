@@ -15,6 +15,13 @@ async fn next(session: &Session, phase: &str) {
     session.find(&format!(".mock[data-phase='{phase}']")).await;
 }
 
+/// Leaves a blank phase, which the interviewer asks about first.
+async fn skip_to(session: &Session, phase: &str) {
+    session.click("[data-command=next-phase]").await;
+    session.find(".mock-reminder").await;
+    next(session, phase).await;
+}
+
 async fn wait_for_answer(session: &Session, text: &str) {
     let has_text = format!("document.querySelector('.mock textarea')?.value === '{text}'");
     session.wait_until("the answer is there", &has_text).await;
@@ -43,21 +50,30 @@ fn a_short_interview_ends_with_a_debrief_and_cards_to_review() {
         session.set(".mock textarea", "<b>Never</b> sell a seat twice").await;
         session.reload().await;
         wait_for_answer(&session, "<b>Never</b> sell a seat twice").await;
-        for phase in ["Estimates", "API and data", "Design"] {
-            next(&session, phase).await;
+        next(&session, "Estimates").await;
+        for phase in ["API and data", "Design"] {
+            skip_to(&session, phase).await;
         }
         session.find(".mock .excalidraw canvas").await;
         session.expect("no model answer is shown", "!document.querySelector('.mock .prose')").await;
-        next(&session, "A new requirement").await;
-        next(&session, "Follow-ups").await;
-        session.click("[data-command=next-phase]").await;
+        skip_to(&session, "A new requirement").await;
+        skip_to(&session, "Follow-ups").await;
+        session.click("[data-command=finish]").await;
 
         session.wait_for_text(".mock-compare .written", "<b>Never</b> sell a seat twice").await;
         session.find(".mock-compare .architecture").await;
         session.find(".mock-compare a[href^='design/']").await;
+        session.wait_for_text(".mock-unasked", "Handles a payment that outlasts").await;
         session.click("[data-command=resume]").await;
         session.find(".mock[data-phase=Follow-ups] .excalidraw canvas").await;
-        session.click("[data-command=next-phase]").await;
+        session.set(".mock textarea", "A conditional update").await;
+        for question in ["The sale opens", "before her hold expires"] {
+            session.click("[data-command=next-phase]").await;
+            session.wait_for_text(".mock .interviewer", question).await;
+        }
+        session.reload().await;
+        session.wait_for_text(".mock .interviewer", "before her hold expires").await;
+        session.click("[data-command=finish]").await;
         session.wait_for_text(".mock-improve", "Check off what you covered").await;
         session.click(".mock-rubric input").await;
         session.wait_for_text(".mock-improve", "you covered 1 of").await;
@@ -79,8 +95,8 @@ fn a_far_off_estimate_is_challenged_and_a_drawing_survives_a_reload() {
 
     browser().run_test(move |session| async move {
         start(&session).await;
-        next(&session, "Requirements").await;
-        next(&session, "Estimates").await;
+        skip_to(&session, "Requirements").await;
+        skip_to(&session, "Estimates").await;
         if let Some(unit) = unit {
             session.set("#estimate-0 select", unit).await;
         }
@@ -92,7 +108,7 @@ fn a_far_off_estimate_is_challenged_and_a_drawing_survives_a_reload() {
         session.wait_for_text("#estimate-0 [role=status]", "close enough").await;
 
         next(&session, "API and data").await;
-        next(&session, "Design").await;
+        skip_to(&session, "Design").await;
         session.click("[data-shape=Queue]:enabled").await;
         session.wait_until("the label is being edited", EDITING_LABEL).await;
         session.press("Waiting room").await;
@@ -102,10 +118,49 @@ fn a_far_off_estimate_is_challenged_and_a_drawing_survives_a_reload() {
         session.wait_until("the label is being edited", EDITING_LABEL).await;
 
         next(&session, "A new requirement").await;
-        next(&session, "Follow-ups").await;
+        skip_to(&session, "Follow-ups").await;
         session.find(".mock .excalidraw canvas").await;
-        session.click("[data-command=next-phase]").await;
+        session.click("[data-command=finish]").await;
         session.find(".mock-compare img[alt*='Waiting room, Database']").await;
+    });
+}
+
+#[test]
+fn the_whiteboard_opens_a_file_and_says_what_it_left_out_of_a_paste() {
+    let open = "const box = { x: 0, y: 0, width: 90, height: 20 };
+        window.drawingWith = (text, images) => JSON.stringify({
+            type: 'excalidraw',
+            elements: [
+                { ...box, type: 'text', text, fontSize: 16, fontFamily: 2 },
+                ...Array(images).fill({ ...box, type: 'image' }),
+            ],
+        });
+        const transfer = new DataTransfer();
+        transfer.items.add(new File([drawingWith('Opened', 1)], 'sale.excalidraw'));
+        const input = document.querySelector('interview-whiteboard > input');
+        input.files = transfer.files;
+        input.dispatchEvent(new Event('change', { bubbles: true }))";
+    let paste = "const clipboardData = new DataTransfer();
+        const event = new ClipboardEvent('paste', { clipboardData, bubbles: true });
+        event.clipboardData.setData('text/plain', drawingWith('Pasted', 2));
+        document.body.dispatchEvent(event)";
+
+    browser().run_test(move |session| async move {
+        start(&session).await;
+        for phase in ["Requirements", "Estimates", "API and data", "Design"] {
+            skip_to(&session, phase).await;
+        }
+        session.find("[data-shape=Queue]:enabled").await;
+
+        session.execute(open).await;
+        session.wait_for_text(".whiteboard-notice", "1 item was left out").await;
+        session.execute(paste).await;
+        session.wait_for_text(".whiteboard-notice", "2 items were left out").await;
+
+        next(&session, "A new requirement").await;
+        skip_to(&session, "Follow-ups").await;
+        session.click("[data-command=finish]").await;
+        session.find(".mock-compare img[alt*='Opened, Pasted']").await;
     });
 }
 
@@ -113,7 +168,7 @@ fn a_far_off_estimate_is_challenged_and_a_drawing_survives_a_reload() {
 fn two_tabs_and_full_storage_lose_no_work() {
     browser().run_test(|session| async move {
         start(&session).await;
-        next(&session, "Requirements").await;
+        skip_to(&session, "Requirements").await;
         session.set(".mock textarea", "first").await;
         let first = session.window().await;
         session.open_window().await;

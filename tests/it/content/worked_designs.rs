@@ -24,7 +24,11 @@ prompt = "Count *likes*."
 mid = [{ id = "counts", point = "Counts.", see = "complete-design" }]
 senior = [{ id = "shards", point = "Shards.", see = "estimates" }]
 staff = [{ id = "prices", point = "Prices.", see = "follow-ups" }]
-design_question = [{ ask = "X?", answer = "x" }, { ask = "Y?", answer = "y" }, { ask = "Z?", answer = "z" }]
+design_question = [
+  { id = "x", ask = "X?", answer = "x" },
+  { id = "y", ask = "Y?", answer = "y" },
+  { id = "z", ask = "Z?", answer = "z" },
+]
 clarify = [
   { id = "a", ask = "A?", answer = "a" },
   { id = "b", ask = "B?", answer = "b" },
@@ -75,7 +79,7 @@ fn keeps_the_interview_as_data_and_renders_it_around_the_text() {
     assert_eq!(interview.prompt, Markup(Some("Count <em>likes</em>.".into())));
     let point = &interview.levels[0][0];
     assert_eq!((point.text.0.as_deref(), &*point.section.text), (Some("Counts."), "All of it"));
-    assert_eq!(interview.design_questions[2].prompt.0.as_deref(), Some("Z?"));
+    assert_eq!(interview.design_questions[2].exchange.prompt.0.as_deref(), Some("Z?"));
     let ids: Vec<_> =
         worked_design.page.outline.iter().map(|heading| heading.id.as_str()).collect();
     assert_eq!((ids[0], &ids[ids.len() - 2..]), ("prompt", &["levels", "follow-ups"][..]));
@@ -100,6 +104,15 @@ fn links_to_a_worked_design_are_checked() {
         &[(PATH, "(#levels)", "(‸#level)")],
         "chapter `counter` has no anchor `level`",
         "did you mean `levels`?",
+    );
+}
+
+#[test]
+fn a_rubric_point_is_raised_by_a_known_question() {
+    check_edits(
+        &[(PATH, "point = \"Prices.\"", "point = \"Prices.\", raised_by = \"‸chang\"")],
+        "unknown question `chang`",
+        "did you mean `change`?",
     );
 }
 

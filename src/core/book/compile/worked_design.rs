@@ -272,7 +272,7 @@ fn render_sections<'a>(
     let start = table.location();
 
     let prompt = writer.inline_or_empty(table.string("prompt", problems));
-    let clarifications = script_questions(writer, &mut table, "clarify");
+    let clarifications = script_questions(writer, &mut table, "clarify", &mut Ids::default());
     let opening = opening_html(&prompt, &clarifications);
     let mut segments =
         vec![section(writer, start, "prompt", "The prompt, and what to ask", &opening)];
@@ -286,23 +286,25 @@ fn render_sections<'a>(
     let mut headings = writer.outline.clone();
     headings.push(follow_ups_heading.clone());
     let mut point_ids = Ids::default();
-    let levels =
-        LEVELS.map(|(key, _)| rubric_points(writer, &mut table, key, &headings, &mut point_ids));
+    let mut references = Vec::new();
+    let levels = LEVELS.map(|(key, _)| {
+        rubric_points(writer, &mut table, key, &headings, &mut point_ids, &mut references)
+    });
     let cards = level_cards(&levels);
     segments.push(section(writer, start, "levels", "What each level covers", &cards));
 
-    let follow_ups = script_questions(writer, &mut table, "follow_up");
+    let mut question_ids = Ids::default();
+    let follow_ups = script_questions(writer, &mut table, "follow_up", &mut question_ids);
     let change = table.table("change", problems).and_then(|table| parse_follow_up(writer, table));
 
     // Only a mock interview has these, so they add nothing to the reading time.
     let words = writer.word_count;
-    let design_questions = question_tables(writer, &mut table, "design_question")
-        .into_iter()
-        .filter_map(|table| parse_follow_up(writer, table))
-        .collect();
+    let design_questions =
+        script_questions(writer, &mut table, "design_question", &mut question_ids);
     let estimates = estimates(writer, &mut table);
     writer.word_count = words;
     table.finish(problems);
+    check_question_references(writer, &references, &question_ids);
 
     let Some(change) = change else {
         let help = "add `[change]` with `ask` and `answer`";
@@ -443,29 +445,28 @@ impl Ids {
     }
 }
 
-/// Returns the tables of a list of at least three questions.
-fn question_tables<'t, 'a>(
-    writer: &Writer<'a>,
-    table: &mut Table<'t, 'a>,
+/// Checks that each rubric point's `raised_by` names a question.
+fn check_question_references<'a>(writer: &Writer<'a>, references: &[SourceText<'a>], ids: &Ids) {
+    let known: Vec<_> = ids.0.iter().map(String::as_str).chain([RubricPoint::CHANGE]).collect();
+    for id in references.iter().filter(|id| !known.contains(&id.text())) {
+        let message = format!("unknown question `{}`", id.text());
+        writer.report(id.start(), message, hint("questions", id.text(), &known));
+    }
+}
+
+/// Reads a list of at least three questions that each have an ID.
+fn script_questions<'a>(
+    writer: &mut Writer<'a>,
+    table: &mut Table<'_, 'a>,
     key: &'static str,
-) -> Vec<Table<'t, 'a>> {
+    ids: &mut Ids,
+) -> Vec<ScriptQuestion> {
     let tables = table.tables(key, writer.ctx.problems);
     if tables.len() < MIN_QUESTIONS {
         let help = format!("write at least three, each under `[[{key}]]`");
         writer.report(table.location(), format!("there are too few `{key}` questions"), help);
     }
-    tables
-}
 
-/// Reads a list of questions that each have an ID.
-fn script_questions<'a>(
-    writer: &mut Writer<'a>,
-    table: &mut Table<'_, 'a>,
-    key: &'static str,
-) -> Vec<ScriptQuestion> {
-    let tables = question_tables(writer, table, key);
-
-    let mut ids = Ids::default();
     let parse = |mut table: Table<'_, 'a>| {
         let id = ids.read(writer, &mut table);
         let exchange = parse_follow_up(writer, table)?;
@@ -512,13 +513,15 @@ fn parse_measure<'a>(writer: &Writer<'a>, name: &SourceText<'a>) -> Option<Measu
     found.map(|(_, measure)| measure)
 }
 
-/// Reads a level's points, each of which names one of `headings`.
+/// Reads a level's points, each of which names one of `headings`. Adds the questions that they
+/// name to `references`.
 fn rubric_points<'a>(
     writer: &mut Writer<'a>,
     table: &mut Table<'_, 'a>,
     key: &'static str,
     headings: &[Heading],
     ids: &mut Ids,
+    references: &mut Vec<SourceText<'a>>,
 ) -> Vec<RubricPoint> {
     let problems = writer.ctx.problems;
     let tables = table.tables(key, problems);
@@ -530,7 +533,11 @@ fn rubric_points<'a>(
     let parse = |mut table: Table<'_, 'a>| {
         let id = ids.read(writer, &mut table);
         let [point, see] = ["point", "see"].map(|key| table.string(key, problems));
+        let question = table.optional_string("raised_by", problems);
         table.finish(problems);
+
+        let raised_by = question.as_ref().map(|id| id.text().to_owned());
+        references.extend(question);
 
         let text = writer.inline(&point?);
         let see = see?;
@@ -540,7 +547,7 @@ fn rubric_points<'a>(
             let message = format!("unknown section `{}`", see.text());
             writer.report(see.start(), message, hint("sections", see.text(), &known));
         }
-        Some(RubricPoint { id: id?, text, section: section? })
+        Some(RubricPoint { id: id?, text, section: section?, raised_by })
     };
     tables.into_iter().filter_map(parse).collect()
 }

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 
 use super::phase::Phase;
 use super::whiteboard::{Whiteboard, editor_design_link, latest_drawing};
-use super::{Mock, estimates, inline, setup_url, timer};
+use super::{Mock, estimates, follow_ups, inline, setup_url, timer};
 use crate::design::worked_design_url;
 use crate::markup::HtmlBlock;
 use crate::question_drill::format_duration;
@@ -28,6 +28,8 @@ struct Point {
     text: Markup,
     /// Where the worked design explains it, unless the debrief already shows its answer.
     section: Option<Heading>,
+    /// Whether the interviewer brought it up.
+    was_raised: bool,
 }
 
 /// A question from the interviewer that the reader answered in writing.
@@ -60,8 +62,6 @@ pub fn view(mock: Mock) -> AnyView {
     let phases = compare_phases(mock);
     let exchanges =
         exchanges(mock).into_iter().map(|exchange| compare_exchange(mock, exchange)).collect_view();
-    let rubric =
-        mock.rubric().into_iter().map(|(level, _)| level_checklist(mock, level)).collect_view();
 
     let resume = move |_| timer::resume(mock);
     let worked_design =
@@ -91,7 +91,7 @@ pub fn view(mock: Mock) -> AnyView {
                     <span class="eyebrow">"Self-assessed"</span>
                 </h2>
                 <p>"Check a point only if you said it during the interview."</p>
-                {rubric}
+                {rubric(mock)}
             </section>
             {improvements(mock)}
             <NextLink fallback=worked_design />
@@ -135,18 +135,45 @@ fn compare_exchange(mock: Mock, exchange: Exchange) -> AnyView {
     side_by_side(inline(&script.prompt), yours(mock, field), script.answer, Some(check))
 }
 
-/// Renders a checkbox for each point that a level adds to the rubric.
-fn level_checklist(mock: Mock, level: Level) -> impl IntoView {
-    let part = Assessed::Level(level as usize);
-    let points = points(mock).into_iter().filter(|point| point.part == part);
-    let boxes = points.map(|point| check(mock, point.id, inline(&point.text))).collect_view();
+/// Renders the points that came up, and then those that didn't.
+fn rubric(mock: Mock) -> impl IntoView {
+    let (raised, others): (Vec<_>, Vec<_>) =
+        points(mock).into_iter().partition(|point| point.was_raised);
+    let checklists = |points: &[Point]| {
+        let levels = mock.rubric().into_iter();
+        levels.filter_map(|(level, _)| level_checklist(mock, level, points)).collect_view()
+    };
 
+    let is_all_raised = others.is_empty();
+    let raised = checklists(&raised);
+    let others = checklists(&others);
     view! {
-        <fieldset>
-            <legend class="eyebrow">{level_label(level)}</legend>
-            {boxes}
-        </fieldset>
+        <h3>"What you were asked about"</h3>
+        {raised}
+        <div class="mock-unasked" hidden=is_all_raised>
+            <h3>"What you weren’t asked about"</h3>
+            <p>"These don’t count against you. Check any that you brought up yourself."</p>
+            {others}
+        </div>
     }
+}
+
+/// Renders a checkbox for each of `points` that is from this level, if any is.
+fn level_checklist(mock: Mock, level: Level, points: &[Point]) -> Option<AnyView> {
+    let part = Assessed::Level(level as usize);
+    let points = points.iter().filter(|point| point.part == part);
+    let boxes: Vec<_> =
+        points.map(|point| check(mock, point.id.clone(), inline(&point.text))).collect();
+
+    (!boxes.is_empty()).then(|| {
+        view! {
+            <fieldset>
+                <legend class="eyebrow">{level_label(level)}</legend>
+                {boxes}
+            </fieldset>
+        }
+        .into_any()
+    })
 }
 
 /// Returns the changed requirement and the follow-ups.
@@ -157,7 +184,7 @@ fn exchanges(mock: Mock) -> Vec<Exchange> {
         script: mock.content.read_value().script.change.clone(),
     };
     let follow_ups =
-        mock.follow_ups().into_iter().map(|ScriptQuestion { id, exchange }| Exchange {
+        follow_ups::asked(mock).into_iter().map(|ScriptQuestion { id, exchange }| Exchange {
             part: Assessed::FollowUp(id.clone()),
             field: Field::FollowUp(id),
             script: exchange,
@@ -168,9 +195,11 @@ fn exchanges(mock: Mock) -> Vec<Exchange> {
 
 /// Returns everything that the reader can check off: the rubric, and then the exchanges.
 fn points(mock: Mock) -> Vec<Point> {
+    let asked = &follow_ups::asked(mock);
     let levels = mock.rubric().into_iter().flat_map(|(level, points)| {
         points.into_iter().map(move |point| Point {
             id: point.mark(),
+            was_raised: point.was_raised(asked),
             part: Assessed::Level(level as usize),
             text: point.text,
             section: Some(point.section),
@@ -181,6 +210,7 @@ fn points(mock: Mock) -> Vec<Point> {
         part,
         text: script.prompt,
         section: None,
+        was_raised: true,
     });
 
     levels.chain(exchanges).collect()
@@ -268,20 +298,23 @@ fn improvements(mock: Mock) -> AnyView {
     let missed = Memo::new(move |_| {
         points(mock)
             .into_iter()
-            .filter(|point| !mock.has(Field::Covered, &point.id))
+            .filter(|point| point.was_raised && !mock.has(Field::Covered, &point.id))
             .collect::<Vec<_>>()
     });
-    let total = points(mock).len();
-    let score = move || match total - missed.read().len() {
+    let covered = Memo::new(move |_| {
+        points(mock).iter().filter(|point| mock.has(Field::Covered, &point.id)).count()
+    });
+    let score = move || match covered.get() {
         0 => "Check off what you covered above, and the rest will be listed here.".to_owned(),
         covered => format!(
-            "By your own assessment, you covered {covered} of {total} points and follow-ups. \
-             Start from the top."
+            "By your own assessment, you covered {covered} of {} points and follow-ups. \
+             Start from the top.",
+            covered + missed.read().len()
         ),
     };
 
     // Until the reader checks something, an unchecked point says nothing about their answer.
-    let is_assessed = move || missed.read().len() < total;
+    let is_assessed = move || covered.get() > 0;
     let items = move || {
         let item = |point: Point| missed_item(mock, point);
         is_assessed().then(|| missed.get().into_iter().map(item).collect_view())
@@ -339,8 +372,7 @@ fn flashcard_button(mock: Mock, missed: Memo<Vec<Point>>) -> impl IntoView {
 
     let is_saved = move || !saved.read().is_empty();
     let is_hidden = move || missed.read().is_empty() && !is_saved();
-    let label =
-        move || if is_saved() { "Undo" } else { "Add the unchecked points to my flashcards" };
+    let label = move || if is_saved() { "Undo" } else { "Add what I missed to my flashcards" };
     let status = move || {
         is_saved().then(|| {
             view! {

@@ -5,6 +5,7 @@
 
 mod debrief;
 mod estimates;
+mod follow_ups;
 mod partner;
 mod phase;
 mod session;
@@ -24,7 +25,7 @@ use crate::library::{Library, LoadState};
 use crate::markup::HtmlBlock;
 use crate::practice::level;
 use crate::questions::level_label;
-use hb_book::{DesignProblem, Level, Markup, MockInterview, RubricPoint, ScriptQuestion};
+use hb_book::{DesignProblem, Level, Markup, MockInterview, RubricPoint};
 use hb_components::site::navigation::notify_when_ready;
 use hb_components::site::study_store;
 use hb_study::{Document, Field};
@@ -39,11 +40,6 @@ pub const URL: &str = "interview/";
 pub const FULL_MINUTES: u16 = 45;
 /// The length of the short version, in minutes.
 pub const SHORT_MINUTES: u16 = 20;
-
-/// The number of follow-up questions in a full interview.
-const FULL_FOLLOW_UPS: usize = 3;
-/// The number of follow-up questions in the short version.
-const SHORT_FOLLOW_UPS: usize = 1;
 
 /// Returns the URL that resumes the reader's interview on a problem, or else offers one of this
 /// length.
@@ -227,6 +223,11 @@ impl Mock {
         })
     }
 
+    /// Returns whether a field has no text.
+    fn is_blank(self, field: Field) -> bool {
+        self.get(field).trim().is_empty()
+    }
+
     /// Saves a field.
     fn set(self, field: Field, text: &str) {
         study_store::update(|doc, now| {
@@ -245,12 +246,6 @@ impl Mock {
         let others = list.split_whitespace().filter(|&listed| listed != item);
         let items: Vec<_> = others.chain(is_included.then_some(item)).collect();
         self.set(field, &items.join(" "));
-    }
-
-    /// Returns the follow-ups that there is time for.
-    fn follow_ups(self) -> Vec<ScriptQuestion> {
-        let count = if self.minutes == SHORT_MINUTES { SHORT_FOLLOW_UPS } else { FULL_FOLLOW_UPS };
-        self.content.read_value().script.follow_ups.iter().take(count).cloned().collect()
     }
 
     /// Returns the points that each level up to the reader's adds.

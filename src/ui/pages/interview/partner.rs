@@ -3,12 +3,12 @@
 use leptos::prelude::*;
 
 use super::phase::Phase;
-use super::{Mock, inline, url};
+use super::{Mock, follow_ups, inline, url};
 use crate::design::worked_design_url;
 use crate::form;
 use crate::markup::HtmlBlock;
 use crate::questions::level_label;
-use hb_book::{FollowUp, Markup, RubricPoint};
+use hb_book::{FollowUp, Markup, RubricPoint, ScriptQuestion};
 use hb_components::dom::storage;
 
 /// Renders what to say and listen for in each phase, and then the rubric.
@@ -109,10 +109,7 @@ fn script(mock: Mock, phase: Phase) -> AnyView {
         Phase::Api => with_model(phase, &content.api),
         Phase::Design => design_script(mock),
         Phase::Change => exchange(&content.script.change),
-        Phase::FollowUps => {
-            let questions = mock.follow_ups();
-            questions.iter().map(|question| exchange(&question.exchange)).collect_view().into_any()
-        }
+        Phase::FollowUps => exchanges(&follow_ups::planned(mock)),
     }
 }
 
@@ -161,7 +158,7 @@ fn estimates_script(mock: Mock) -> AnyView {
 
 fn design_script(mock: Mock) -> AnyView {
     let content = mock.content.get_value();
-    let questions = content.script.design_questions.iter().map(exchange).collect_view();
+    let questions = exchanges(&content.script.design_questions);
 
     view! {
         {with_model(Phase::Design, &content.design)}
@@ -187,6 +184,10 @@ fn with_model(phase: Phase, model: &Markup) -> AnyView {
         </details>
     }
     .into_any()
+}
+
+fn exchanges(questions: &[ScriptQuestion]) -> AnyView {
+    questions.iter().map(|question| exchange(&question.exchange)).collect_view().into_any()
 }
 
 fn exchange(follow_up: &FollowUp) -> AnyView {

@@ -3,8 +3,8 @@
 use leptos::prelude::*;
 
 use super::phase::Phase;
-use super::whiteboard::{Whiteboard, editor_design_link};
-use super::{Mock, estimates, inline, timer};
+use super::whiteboard::{Whiteboard, editor_design_link, latest_drawing};
+use super::{Mock, estimates, follow_ups, inline, timer};
 use crate::form;
 use crate::practice::plan::mock_key;
 use hb_book::ScriptQuestion;
@@ -26,7 +26,14 @@ pub fn view(mock: Mock) -> AnyView {
     // It loads now, so that it's there even if the connection drops before the design phase.
     let whiteboard = Whiteboard::load(mock);
 
+    let asked = Memo::new(move |_| follow_ups::asked(mock));
+    let next_question = Memo::new(move |_| follow_ups::next(mock, &asked.read()));
+    // The blank phase that the interviewer is asking about.
+    let reminded = RwSignal::new(None::<Phase>);
+
     Effect::new(move |_| {
+        asked.track();
+        reminded.track();
         let has_board = phase().has_whiteboard();
         window().scroll_to_with_x_and_y(0.0, 0.0);
         request_animation_frame(move || {
@@ -38,24 +45,32 @@ pub fn view(mock: Mock) -> AnyView {
         });
     });
 
-    let back = move |_| mock.set(Field::Phase, &index.get().saturating_sub(1).to_string());
+    let back = move |_| {
+        reminded.set(None);
+        mock.set(Field::Phase, &index.get().saturating_sub(1).to_string());
+    };
     let next = move |_| {
         if phase() == Phase::Estimates && estimates::submit_remaining(mock) {
             return;
         }
-        if index.get() < last {
-            mock.set(Field::Phase, &(index.get() + 1).to_string());
-        } else {
-            finish(mock);
+        if reminded.get() != Some(phase()) && is_blank(mock, phase()) {
+            reminded.set(Some(phase()));
+            return;
         }
+
+        reminded.set(None);
+        advance(mock, index.get(), next_question.get());
     };
+    let is_last = move || index.get() == last && next_question.read().is_none();
     let is_first = move || index.get() == 0;
     let progress = move || format!("{} of {}", index.get() + 1, last + 1);
     let budget = move || format!(" · about {} min", phase().minutes(mock.minutes));
 
     let conversation = move || {
         let phase = phase();
-        untrack(|| content(mock, phase))
+        let is_reminded = reminded.get() == Some(phase);
+        asked.track();
+        untrack(|| content(mock, phase, is_reminded))
     };
     // This depends only on `has_board`, so the board keeps its view and its undo history between
     // phases.
@@ -81,7 +96,7 @@ pub fn view(mock: Mock) -> AnyView {
                     "Back"
                 </button>
                 <button type="button" class="primary" data-command="next-phase" on:click=next>
-                    {move || if index.get() == last { "Finish" } else { "Next" }}
+                    {move || if is_last() { "Finish" } else { "Next" }}
                 </button>
             </div>
             {timer::absence_notice(mock)}
@@ -89,6 +104,33 @@ pub fn view(mock: Mock) -> AnyView {
         </div>
     }
     .into_any()
+}
+
+/// Returns whether the reader has given no answer at all in a phase.
+fn is_blank(mock: Mock, phase: Phase) -> bool {
+    let has_no_notes = phase.field().is_none_or(|field| mock.is_blank(field));
+    match phase {
+        Phase::Clarify => mock.is_blank(Field::Questions) && mock.is_blank(Field::Asked),
+        Phase::Estimates => has_no_notes && mock.is_blank(Field::Submitted),
+        Phase::Design => has_no_notes && latest_drawing(mock).is_empty(),
+        // One reminder is enough for a reader who answers out loud.
+        Phase::FollowUps => follow_ups::asked(mock).len() == 1 && follow_ups::are_blank(mock),
+        Phase::Requirements | Phase::Api | Phase::Change => has_no_notes,
+    }
+}
+
+/// Moves from the phase at `index` to the next one, or else to the next question or the debrief.
+fn advance(mock: Mock, index: usize, next_question: Option<String>) {
+    match (Phase::ALL.get(index + 1), next_question) {
+        (Some(&phase), _) => {
+            if phase == Phase::FollowUps {
+                follow_ups::begin(mock);
+            }
+            mock.set(Field::Phase, &(index + 1).to_string());
+        }
+        (None, Some(id)) => follow_ups::ask(mock, id),
+        (None, None) => finish(mock),
+    }
 }
 
 /// Ends the interview, and checks it off in the study plan.
@@ -100,7 +142,7 @@ fn finish(mock: Mock) {
 }
 
 /// Renders a phase's questions and answer fields, beside the reader's notes so far.
-fn content(mock: Mock, phase: Phase) -> AnyView {
+fn content(mock: Mock, phase: Phase, is_reminded: bool) -> AnyView {
     let script = mock.content.read_value().script.clone();
     let says = |text: AnyView| {
         view! {
@@ -153,11 +195,12 @@ fn content(mock: Mock, phase: Phase) -> AnyView {
             exchange(inline(&script.change.prompt), Field::Change, "Your answer", SHORT_ANSWER)
         }
         Phase::FollowUps => {
-            let items = mock.follow_ups().into_iter().map(|follow_up| {
+            let mut items = follow_ups::asked(mock).into_iter().map(|follow_up| {
                 let question = inline(&follow_up.exchange.prompt);
                 exchange(question, Field::FollowUp(follow_up.id), "Your answer", SHORT_ANSWER)
             });
-            items.collect_view().into_any()
+            let latest = items.next_back();
+            follow_up_list(mock, latest, items.collect())
         }
     };
 
@@ -166,10 +209,38 @@ fn content(mock: Mock, phase: Phase) -> AnyView {
         <div class=class>
             <div>
                 <h1>{inline(&script.prompt)}</h1>
+                {is_reminded.then(|| reminder(phase))}
                 {body}
             </div>
             {notes(mock, phase)}
         </div>
+    }
+    .into_any()
+}
+
+fn reminder(phase: Phase) -> impl IntoView {
+    view! {
+        <p class="interviewer mock-reminder" tabindex="-1">
+            {phase.reminder()}
+            " If you answered out loud or want to skip this, we can move on."
+        </p>
+    }
+}
+
+/// Renders the latest follow-up, with the earlier ones collapsed under it.
+fn follow_up_list(mock: Mock, latest: Option<AnyView>, earlier: Vec<AnyView>) -> AnyView {
+    let is_first = earlier.is_empty();
+    view! {
+        {latest}
+        <details class="mock-reason" hidden=is_first>
+            <summary>"Earlier follow-ups"</summary>
+            {earlier}
+        </details>
+        <p>
+            <button type="button" data-command="finish" on:click=move |_| finish(mock)>
+                "End the interview now"
+            </button>
+        </p>
     }
     .into_any()
 }
@@ -199,7 +270,7 @@ fn clarifications(mock: Mock) -> AnyView {
     let is_answered = Memo::new(move |_| {
         !mock.get(Field::Answered).is_empty() || !mock.get(Field::Asked).is_empty()
     });
-    let has_no_questions = move || mock.get(Field::Questions).trim().is_empty();
+    let has_no_questions = move || mock.is_blank(Field::Questions);
     let ask = move |_| {
         mock.set(Field::Answered, "yes");
         request_animation_frame(|| browser::focus_selector(".mock-questions .interviewer"));
