@@ -1,5 +1,7 @@
 //! Mean latency by load report interval, for both pools' policies and for random selection.
 
+use std::sync::Arc;
+
 use hb_diagram::scene::{Align, Canvas, Dot, Label, Mark, Scene, Tone};
 use hb_lab_views::Frame;
 use hb_lab_views::chart::{Axis, Chart, LegendEntry, ROW_HEIGHT, add_legend, format_micros};
@@ -49,10 +51,7 @@ impl Curve {
 /// Draws the sweep, with a line at the run's report interval.
 pub(super) fn staleness(frame: &Frame<'_, ServiceWorld<LoadBalancer>>, canvas: Canvas) -> Scene {
     let lab = &frame.history.last().params;
-    // The key doesn't depend on the report interval, so dragging that doesn't repeat the sweep.
-    let curves = frame.cached((setups(lab), frame.run.seed), |(setups, seed)| {
-        Vec::from_iter(setups.iter().map(|(policy, setup)| sweep(*policy, setup, *seed)))
-    });
+    let curves = curves(frame);
     let mut scene = Scene::new(canvas, describe(&curves));
 
     let entries = Vec::from_iter(curves.iter().map(|curve| curve.legend_entry(lab.policies())));
@@ -139,6 +138,18 @@ fn describe(curves: &[Curve]) -> String {
         "Mean latency with live load data vs. one report per second: {}.",
         ends.collect::<Vec<_>>().join("; ")
     )
+}
+
+/// Says what the chart shows, since the run's own headline is about its tail latency.
+pub(super) fn summary(frame: &Frame<'_, ServiceWorld<LoadBalancer>>) -> Option<String> {
+    Some(describe(&curves(frame)))
+}
+
+fn curves(frame: &Frame<'_, ServiceWorld<LoadBalancer>>) -> Arc<Vec<Curve>> {
+    // The key doesn't depend on the report interval, so dragging that doesn't repeat the sweep.
+    frame.cached((setups(&frame.history.last().params), frame.run.seed), |(setups, seed)| {
+        Vec::from_iter(setups.iter().map(|(policy, setup)| sweep(*policy, setup, *seed)))
+    })
 }
 
 #[cfg(test)]

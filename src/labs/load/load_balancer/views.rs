@@ -15,7 +15,8 @@ pub fn views() -> Views {
             scene::hides_servers,
         ),
         service::charts::<LoadBalancer>("charts", "Charts", &[LATENCY, QUEUE, ERRORS]),
-        View::picture("staleness", "Stale load reports", charts::staleness),
+        View::picture("staleness", "Stale load reports", charts::staleness)
+            .with_summary(charts::summary),
         service::trace(),
     ])
 }
