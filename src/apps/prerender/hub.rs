@@ -27,7 +27,7 @@ fn render(chapter: &Chapter, book: &Book) -> Html {
         nav.chapter-hub id=(HUB_ID) aria-label="More on this topic" {
             dl {
                 (row("Labs", &labs(chapter)))
-                (row("Run it", &experiments(slug, book)))
+                (row("Try it on", &experiments(slug, book)))
                 (row("Questions", &questions(chapter)))
                 (row("Designs", &designs(slug, book)))
                 (row("Coding", &exercises(slug, book)))
@@ -106,9 +106,7 @@ fn rank(chapter: &str, design: &WorkedDesign) -> Option<usize> {
 
 fn experiments(chapter: &str, book: &Book) -> Vec<Html> {
     let experiments = book.experiments.iter().filter(|experiment| experiment.chapter == chapter);
-    experiments
-        .map(|experiment| link_item(&experiment.page.card.title, &experiment.url()))
-        .collect()
+    experiments.map(|experiment| link_item(&experiment.product, &experiment.url())).collect()
 }
 
 fn exercises(chapter: &str, book: &Book) -> Vec<Html> {
