@@ -28,6 +28,9 @@ export async function openFile(api, file) {
   if (elements.length === 0) return notice || "That drawing is empty.";
 
   const hadDrawing = api.getSceneElements().length > 0;
+  // Undo doesn't survive a reload, and the board saves at once.
+  if (hadDrawing && !confirm("Replace your drawing with this file?")) return "";
+
   api.updateScene({ elements, captureUpdate: CaptureUpdateAction.IMMEDIATELY });
   return hadDrawing ? `The file replaced your drawing. Undo brings it back. ${notice}` : notice;
 }
