@@ -227,7 +227,7 @@ impl Moment<'_> {
                 Change::Unhealthy => status.is_unhealthy = true,
                 Change::Healthy => status.is_unhealthy = false,
                 Change::Ejected { duration, .. } => {
-                    status.is_ejected = self.at < event.at.plus(duration)
+                    status.is_ejected = self.at < event.at.plus(duration);
                 }
                 _ => {}
             }
