@@ -25,8 +25,8 @@ pub struct Bundle {
 /// The router and the pages.
 pub const PAGE: Bundle = Bundle {
     name: "page",
-    chunks: Some(chunks::STUDY_CHUNK),
-    on_failure: chunks::STUDY_CHUNK.on_failure,
+    chunks: Some(chunks::PAGE_CHUNKS),
+    on_failure: chunks::PAGE_CHUNKS.on_failure,
 };
 
 /// The web worker for batch runs. Errors are rethrown outside the promise, since the page wouldn't

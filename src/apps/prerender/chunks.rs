@@ -14,7 +14,6 @@ use anyhow::{Context as _, Result, bail};
 use hb_components::site::lab_loader::{
     EDITOR, EXERCISE, FIGURE_ATTR, LAB_ATTR, LESSON_ATTR, STANDALONE_ATTR, WANTED_ATTR,
 };
-use hb_pages::study::StudyRoute;
 
 use crate::bootstrap::PAGE_FAILED_EVENT;
 use crate::bundles::{read, read_text, rename};
@@ -49,15 +48,9 @@ pub struct ChunkConfig {
     pub on_failure: fn() -> String,
 }
 
-/// Preloads the study pages on one of them. Once the app is running, it reports failures itself.
-pub const STUDY_CHUNK: ChunkConfig = ChunkConfig {
-    preload: || {
-        let paths = StudyRoute::ALL.map(|route| format!("/{}/", route.segment()));
-        format!(
-            "({paths:?}.includes(document.querySelector(\"meta[name=page]\").content) \
-             ? [\"study\"] : [])"
-        )
-    },
+/// Preloads the chunk named after the page. Once the app is running, it reports failures itself.
+pub const PAGE_CHUNKS: ChunkConfig = ChunkConfig {
+    preload: || "[document.querySelector(\"meta[name=page]\").content.slice(1, -1)]".to_owned(),
     on_failure: || {
         format!(
             "document.documentElement.hasAttribute(\"data-ready\") || \

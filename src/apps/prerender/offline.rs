@@ -8,6 +8,7 @@ use anyhow::{Context as _, Result};
 use hb_book::html;
 use hb_components::site::lab_loader::{FIGURE_ATTR, LAB_ATTR, TASKS_ATTR};
 use hb_lab_runtime::render::editor_views;
+use hb_pages::study::StudyRoute;
 use serde_json::json;
 use walkdir::WalkDir;
 
@@ -47,6 +48,21 @@ pub fn write(dir: &Path, mode: BuildMode) -> Result<()> {
     let files = manifest(dir).with_context(|| dir.display().to_string())?;
     let script = include_str!("js/service_worker.js");
     write_atomic(dir, WORKER, script.replace("/* files */", &json!(files).to_string()))
+}
+
+/// Returns the page bundle's chunks to save with a page. An earlier release may have had the page's
+/// code in other files.
+pub(crate) fn page_files<'a>(path: &str, chunks: &'a ChunkFiles) -> BTreeSet<&'a str> {
+    let route = StudyRoute::at(path);
+    // These need no more data and little more code, so they can work offline without a visit.
+    let companion = match route {
+        Some(StudyRoute::Questions) => Some(StudyRoute::QuestionDrill),
+        Some(StudyRoute::Practice) => Some(StudyRoute::Plan),
+        _ => None,
+    };
+
+    let routes = route.into_iter().chain(companion);
+    routes.filter_map(|route| chunks.get(route.segment())).flatten().map(String::as_str).collect()
 }
 
 /// Returns the files of the editors that a page's workbench or figures can show. A page loads them
@@ -119,6 +135,15 @@ mod tests {
             manifest_of("lists", &files).unwrap(),
             json!({ "": entry, "about/": entry, "data/a.json": entry })
         );
+    }
+
+    #[test]
+    fn saves_the_drill_with_the_questions_but_no_other_chunk() {
+        let names = StudyRoute::ALL.map(StudyRoute::segment);
+        let chunks = ChunkFiles::from(names.map(|name| (name.to_owned(), vec![name.to_owned()])));
+
+        assert_eq!(Vec::from_iter(page_files("/questions/", &chunks)), ["drill", "questions"]);
+        assert!(page_files("/about/", &chunks).is_empty());
     }
 
     #[test]

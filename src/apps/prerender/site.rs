@@ -20,13 +20,14 @@ use leptos::prelude::*;
 use leptos_router::location::RequestUrl;
 use maud::{Markup, PreEscaped};
 
+use crate::chunks::ChunkFiles;
 use crate::csp::with_csp;
 use crate::data::{self, page_data, write_data};
 use crate::dependencies::Dependency;
 use crate::document::{Parts, Shell, with_meta};
 use crate::headers::headers;
 use crate::labs::RenderCache;
-use crate::offline::{BuildMode, editor_files};
+use crate::offline::{BuildMode, editor_files, page_files};
 use crate::parallel::par_try_for_each;
 use crate::preview_images::PreviewImages;
 use crate::site_url::{SiteUrl, preview_tags, robots_txt};
@@ -61,6 +62,8 @@ pub struct Site<'a> {
 struct LinkedBundles {
     /// The `<script>` element that starts the page bundle.
     bootstrap: Markup,
+    /// The files that the page bundle loads on demand.
+    page_chunks: ChunkFiles,
     /// The script that starts the labs bundle.
     labs: bundles::Script,
     /// The libraries from npm that the site includes.
@@ -260,6 +263,7 @@ impl Pages<'_> {
             BuildMode::Release => {
                 let mut files = data::files_for(&self.book, &head.path);
                 if let Some(bundles) = &self.site.bundles {
+                    files.extend(page_files(&head.path, &bundles.page_chunks));
                     files.extend(editor_files(html, &bundles.labs.chunks));
                 }
                 (Some(files), Markup::default())
@@ -333,7 +337,12 @@ fn link_bundles(shell: &mut String, dir: &Path) -> Result<LinkedBundles> {
     let page = bundles::fingerprint(dir, bundles::PAGE)?;
     *shell = with_meta(shell, "app", &page.file)?;
 
-    Ok(LinkedBundles { bootstrap: bootstrap::script(&page), labs, npm_libraries })
+    Ok(LinkedBundles {
+        bootstrap: bootstrap::script(&page),
+        page_chunks: page.chunks,
+        labs,
+        npm_libraries,
+    })
 }
 
 /// Returns the paths of the chapters and worked designs of `book` that differ from `previous`.

@@ -37,7 +37,7 @@ const LESSON_KILOBYTES: usize = 1_280;
 const BUDGETS: [Budget<'static>; 7] = [
     Budget { page: "", code: Code::Lab(&[]), kilobytes: 635 },
     Budget { page: "chapter/time-and-clocks", code: Code::Page(&[]), kilobytes: 675 },
-    Budget { page: "questions", code: Code::Page(&["study"]), kilobytes: 1_175 },
+    Budget { page: "questions", code: Code::Page(&["questions"]), kilobytes: 850 },
     Budget { page: "lesson/quorum", code: LESSON, kilobytes: 905 },
     // This lab has an SQL parser.
     Budget { page: "lesson/isolation", code: LESSON, kilobytes: 1_575 },

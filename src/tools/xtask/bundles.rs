@@ -28,8 +28,13 @@ struct Bundle {
     opt_level: &'static str,
 }
 
-const PAGE: Bundle =
-    Bundle { name: "page", split: true, groups: &[], release_profile: "release", opt_level: "-Os" };
+const PAGE: Bundle = Bundle {
+    name: "page",
+    split: true,
+    groups: chunks::PAGE,
+    release_profile: "release",
+    opt_level: "-Os",
+};
 const LABS: Bundle = Bundle {
     name: "labs",
     split: true,

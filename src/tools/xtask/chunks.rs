@@ -63,6 +63,21 @@ pub const LABS: &[Group] = &[
     Group::AllExcept(&["clock_skew"]),
 ];
 
+/// The groups of the page bundle, smallest first.
+pub const PAGE: &[Group] = &[
+    Group::Only(&[&["practice", "plan"]]),
+    Group::Only(&[&["questions", "drill"]]),
+    Group::Only(&[&["group", "next_task"]]),
+    Group::Only(&[&["group", "interview"]]),
+    Group::Only(&[&["group", "questions", "drill"]]),
+    Group::Only(&[&["group", "interview", "review", "your_data"]]),
+    Group::Only(&[&["group", "interview", "practice", "plan", "next_task"]]),
+    // Many readers start at the Q&A, so it loads only what it uses.
+    Group::AllExcept(&["questions"]),
+    // A chapter needs nothing that only chunks share.
+    Group::AllExcept(&[]),
+];
+
 /// The groups of the worker.
 pub const WORKER: &[Group] = &[
     Group::Only(&[SERVICE_LABS, &["design_job"]]),

@@ -132,15 +132,15 @@ pub fn App(
 ///
 /// Startup and parsing the page data each get their own task, and hydration is spread over several.
 #[cfg(feature = "hydrate")]
-pub async fn hydrate(load: study::Loader) {
+pub async fn hydrate(load: study::Loaders) {
     use hb_components::hydrate::hydration::yield_to_browser;
 
     let path = hb_components::dom::browser::meta("page").unwrap_or_default();
-    let mut study = StudyPages { loaded: None, load };
-    if StudyRoute::ALL.iter().any(|route| route.segment() == path.trim_matches('/')) {
+    let mut study = StudyPages { initial: None, load };
+    if let Some(route) = StudyRoute::at(&path) {
         // The bundle's script reports a failure.
-        let Some(chunk) = load().await else { return };
-        study.loaded = Some(chunk);
+        let Some(render) = (load.page)(route).await else { return };
+        study.initial = Some((route, render));
     }
 
     yield_to_browser().await;

@@ -24,8 +24,8 @@
 //!
 //! - This crate doesn't depend on the labs, and the page bundle contains no chapter text. Both load
 //!   separately, so the bundle doesn't grow with the book.
-//! - Outside the study pages, the study chunk (`study.rs`) loads only for a reader who has a plan
-//!   or a course.
+//! - Each study page is a chunk (`study.rs`) that loads only on that page. The chunk that finds the
+//!   next task loads only for a reader who has a plan or a course.
 //! - A mock interview's views show only what is saved, so a reload or a second tab shows the same
 //!   interview. `hb_study` has the rules for its clock.
 //! - The whiteboard (`src/apps/web/js/whiteboard`) is Excalidraw in one script, which loads only in

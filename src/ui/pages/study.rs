@@ -1,6 +1,5 @@
 //! The pages for practice and study groups. Their code is more than half of the app's, and reading
-//! needs none of it, so it is a chunk that loads with the first of them, or for a reader who has a
-//! plan or a course. See `src/apps/web/page.rs`.
+//! needs none of it, so each is a chunk that loads when it is opened. See `src/apps/web/page.rs`.
 
 use std::pin::Pin;
 use std::sync::Arc;
@@ -21,7 +20,7 @@ use hb_components::site::release::diagnose_failure;
 use hb_components::site::study_store;
 use hb_study::Document;
 
-/// A page in the chunk.
+/// A page that has its own chunk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StudyRoute {
     /// Today's tasks.
@@ -43,7 +42,7 @@ pub enum StudyRoute {
 }
 
 impl StudyRoute {
-    /// Every page in the chunk.
+    /// Every such page.
     pub const ALL: [Self; 8] = [
         Self::Practice,
         Self::Plan,
@@ -55,7 +54,7 @@ impl StudyRoute {
         Self::YourData,
     ];
 
-    /// Returns the page's path, without slashes.
+    /// Returns the page's path, without slashes. It is also the name of its chunk.
     #[must_use]
     pub fn segment(self) -> &'static str {
         match self {
@@ -69,60 +68,88 @@ impl StudyRoute {
             Self::YourData => "your-data",
         }
     }
-}
 
-/// Renders a page.
-fn render(route: StudyRoute) -> AnyView {
-    match route {
-        StudyRoute::Practice => PracticePage().into_any(),
-        StudyRoute::Plan => PlanPage().into_any(),
-        StudyRoute::QuestionDrill => QuestionDrillPage().into_any(),
-        StudyRoute::Questions => QuestionListPage().into_any(),
-        StudyRoute::Flashcards => FlashcardsPage().into_any(),
-        StudyRoute::Interview => InterviewPage().into_any(),
-        StudyRoute::Group => GroupPage().into_any(),
-        StudyRoute::YourData => YourDataPage().into_any(),
+    /// Returns the page at a path from the site root.
+    #[must_use]
+    pub fn at(path: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|route| route.segment() == path.trim_matches('/'))
+    }
+
+    /// Returns the entry point of the page's chunk. A call at run time links every page, so the
+    /// browser's code calls this only in constants.
+    #[must_use]
+    pub const fn renderer(self) -> Renderer {
+        match self {
+            Self::Practice => || PracticePage().into_any(),
+            Self::Plan => || PlanPage().into_any(),
+            Self::QuestionDrill => || QuestionDrillPage().into_any(),
+            Self::Questions => || QuestionListPage().into_any(),
+            Self::Flashcards => || FlashcardsPage().into_any(),
+            Self::Interview => || InterviewPage().into_any(),
+            Self::Group => || GroupPage().into_any(),
+            Self::YourData => || YourDataPage().into_any(),
+        }
     }
 }
 
-/// The chunk's entry points.
+/// Renders a page.
+pub type Renderer = fn() -> AnyView;
+/// Keeps the next task of the reader's plan or course published.
+pub type Publisher = fn();
+
+/// The entry point of the chunk that every page loads for a reader who has a plan or a course.
+pub const PUBLISH_NEXT_TASK: Publisher = practice::next::publish;
+
+/// Resolves to a chunk's entry point, or to `None` if the chunk fails to load.
+pub type Loading<T> = Pin<Box<dyn Future<Output = Option<T>>>>;
+
+/// Functions that load a chunk, unless it is loaded already.
 #[derive(Clone, Copy, Debug)]
-pub struct Chunk {
-    render: fn(StudyRoute) -> AnyView,
-    publish_next_activity: fn(),
+pub struct Loaders {
+    /// Loads a page.
+    pub page: fn(StudyRoute) -> Loading<Renderer>,
+    /// Loads [`PUBLISH_NEXT_TASK`].
+    pub next_task: fn() -> Loading<Publisher>,
 }
 
-/// The chunk itself. Anything that names this links all of it, so the app reaches it only through
-/// [`StudyPages`].
-pub const CHUNK: Chunk = Chunk { render, publish_next_activity: practice::next::publish };
-
-/// Loads the chunk, unless it is loaded already. The result is `None` if that fails.
-pub type Loader = fn() -> Pin<Box<dyn Future<Output = Option<Chunk>>>>;
-
-/// The app's access to the chunk, provided as context.
+/// The app's access to the chunks, provided as context.
 #[derive(Clone, Copy, Debug)]
 pub struct StudyPages {
-    /// Set if the chunk was loaded before the app started.
-    pub loaded: Option<Chunk>,
-    /// Loads it otherwise.
-    pub load: Loader,
+    /// The page that was loaded before the app started, if any.
+    pub initial: Option<(StudyRoute, Renderer)>,
+    /// Loads the other chunks.
+    pub load: Loaders,
 }
 
 impl StudyPages {
-    /// The pages of a build that isn't split.
-    pub const LINKED: Self = Self { loaded: Some(CHUNK), load: || Box::pin(async { Some(CHUNK) }) };
+    /// The pages of a native build, which isn't split.
+    pub const LINKED: Self = Self {
+        initial: None,
+        load: Loaders {
+            page: |route| Box::pin(async move { Some(route.renderer()) }),
+            next_task: || Box::pin(async { Some(PUBLISH_NEXT_TASK) }),
+        },
+    };
+
+    /// Returns a page's renderer, if it is available without waiting.
+    fn loaded(self, route: StudyRoute) -> Option<Renderer> {
+        let initial = self.initial.filter(|(initial, _)| *initial == route);
+        #[cfg(not(feature = "hydrate"))]
+        let initial = initial.or(Some((route, route.renderer())));
+        initial.map(|(_, render)| render)
+    }
 }
 
-/// Renders a page once the chunk has loaded. After a failure, opening one of the pages again
-/// retries.
+/// Renders a page once its chunk has loaded. After a failure, opening the page again retries.
 pub(crate) fn view(route: StudyRoute) -> impl IntoView {
-    let StudyPages { loaded, load } = expect_context();
-    let ready = |chunk: Chunk| LoadState::Ready(Arc::new(chunk));
+    let pages = expect_context::<StudyPages>();
+    let loaded = pages.loaded(route);
+    let ready = |render: Renderer| LoadState::Ready(Arc::new(render));
     let state = RwSignal::new(loaded.map_or(LoadState::Loading, ready));
     if loaded.is_none() {
         spawn_local(async move {
-            let result = match load().await {
-                Some(chunk) => ready(chunk),
+            let result = match (pages.load.page)(route).await {
+                Some(render) => ready(render),
                 None => LoadState::Failed(diagnose_failure().await.message().to_owned()),
             };
             // The reader may have left the page by now.
@@ -131,7 +158,7 @@ pub(crate) fn view(route: StudyRoute) -> impl IntoView {
     }
 
     move || match state.get() {
-        LoadState::Ready(chunk) => (chunk.render)(route),
+        LoadState::Ready(render) => render(),
         state => view! { <div class="page">{state.view(|_| ().into_any())}</div> }.into_any(),
     }
 }
@@ -139,9 +166,9 @@ pub(crate) fn view(route: StudyRoute) -> impl IntoView {
 /// Offers the next task on every page, once the reader has a plan or a course. Call it inside the
 /// router.
 pub(crate) fn offer_next_task() {
-    let StudyPages { loaded, load } = expect_context();
+    let load = expect_context::<StudyPages>().load.next_task;
     let navigation = expect_context::<Navigation>();
-    let chunk = RwSignal::new(loaded);
+    let publisher = RwSignal::new(None::<Publisher>);
     let has_tasks = Memo::new(|_| {
         practice::current_goal().is_some() || study_store::with(Document::has_course)
     });
@@ -150,15 +177,15 @@ pub(crate) fn offer_next_task() {
         if !has_tasks.get() {
             return;
         }
-        if let Some(chunk) = chunk.get() {
-            return untrack(chunk.publish_next_activity);
+        if let Some(publish) = publisher.get() {
+            return untrack(publish);
         }
 
         // After a failure, links keep their fallbacks, and the next page retries.
         navigation.page_count.track();
         spawn_local(async move {
             if let Some(loaded) = load().await {
-                chunk.try_set(Some(loaded));
+                publisher.try_set(Some(loaded));
             }
         });
     });

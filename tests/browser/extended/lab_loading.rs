@@ -371,7 +371,7 @@ fn study_pages_load_on_first_use_and_retry_after_a_failure() {
             session.devtools("Network.setBlockedURLs", json!({ "urls": urls })).await
         };
 
-        block(&["*page-study-*"]).await;
+        block(&["*page-review-*", "*page-practice-*"]).await;
         session.goto(&session.url("/review/")).await;
         session.wait_for_text(".unsupported[role=alert]", "didn’t load").await;
         session.open("/").await;

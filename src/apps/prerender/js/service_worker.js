@@ -19,8 +19,8 @@ const BATCH_SIZE = 16;
 const PAGE_TIMEOUT_MS = 3000;
 // Browsers enforce these types, and hosts get them wrong.
 const MIME_TYPES = { css: "text/css", js: "text/javascript", wasm: "application/wasm" };
-// A chunk that several labs use, as chunks.rs names it. The first group is its bundle.
-const SHARED_CHUNK = /^(\w+)-(shared\d+|lesson|workbench)-/;
+// A chunk that several labs or pages use, as chunks.rs names it. The first group is its bundle.
+const SHARED_CHUNK = /^(\w+)-(shared\d+|next-task|lesson|workbench)-/;
 
 const isPage = (path) => path === "" || path.endsWith("/");
 const cacheKey = (path) => `${ROOT}${path}?${FILES.get(path)[0]}`;
