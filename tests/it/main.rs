@@ -27,6 +27,7 @@ mod mangled_links;
 mod model_checking;
 mod outcomes;
 mod plan;
+mod print_wording;
 mod properties;
 mod quorum;
 mod references;

@@ -5,7 +5,7 @@
 //! # Panics
 //! No HTML causes a panic, but an invalid selector or attribute name in the calling code does.
 
-use lol_html::html_content::Element;
+use lol_html::html_content::{ContentType, Element};
 use lol_html::{HandlerResult, RewriteStrSettings, element, text};
 
 /// Runs the handlers in `settings` and returns the resulting HTML.
@@ -41,6 +41,18 @@ pub fn remove(html: &str, selector: &str) -> String {
 pub fn strip_ids(html: &str) -> String {
     edit(html, "[id]", |element| {
         element.remove_attribute("id");
+        Ok(())
+    })
+}
+
+/// Replaces each instruction to use a live figure with its wording for print, which the author
+/// gives as `[Raise](print: "Suppose we raise")`.
+#[must_use]
+pub fn with_print_wording(html: &str) -> String {
+    edit(html, "span[data-print]", |instruction| {
+        // The attribute is already escaped.
+        let wording = instruction.get_attribute("data-print").unwrap_or_default();
+        instruction.replace(&wording, ContentType::Html);
         Ok(())
     })
 }

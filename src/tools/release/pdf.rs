@@ -14,7 +14,8 @@ use crate::site::{Site, make_absolute};
 const STYLE: &str = concat!("<style>", include_str!("../../../style/pdf.css"), "</style>");
 
 /// The HTML that replaces the note under the book's title.
-const COVER_NOTE: &str = "Labs appear as static figures. Answers to quizzes are at the end of \
+const COVER_NOTE: &str = "Labs appear as static figures. When the text supposes a change, the \
+    figure shows the system before that change. Answers to quizzes are at the end of \
     each chapter, and each exercise is followed by its solution. The text and figures are \
     licensed under \
     <a href=\"https://creativecommons.org/licenses/by/4.0/\">CC BY 4.0</a>.";

@@ -84,6 +84,47 @@ fn nothing_is_clipped() {
     assert_no_findings(PageCheck::ClippedInPrint);
 }
 
+/// Matches a hint on how to use a figure, in JavaScript.
+const GESTURE: &str = r"/\b(Drag|Tap|Press|Select|Hover|Play) .*/g";
+
+#[test]
+fn printed_text_asks_for_no_gestures() {
+    browser().run_test(|session| async move {
+        let gestures = format!("document.querySelector('main').innerText.match({GESTURE}) ?? []");
+        session.open("/chapter/time-and-clocks/").await;
+        session.unfold_chapter().await;
+        let has_gestures = format!("{GESTURE}.test(document.querySelector('main').textContent)");
+        session.expect("the chapter has instructions", &has_gestures).await;
+
+        session.begin_print().await;
+        let printed = session.eval_strings(&gestures).await;
+        assert!(printed.is_empty(), "instructions in the printed chapter: {printed:#?}");
+        session.end_print().await;
+
+        session.goto(&session.url("/book/")).await;
+        let blocks = "[...document.querySelectorAll('main :is(p, figcaption, text)')]";
+        let printed = session
+            .eval_strings(&format!("{blocks}.flatMap(e => e.textContent.match({GESTURE}) ?? [])"))
+            .await;
+        assert!(printed.is_empty(), "instructions in the single-page book: {printed:#?}");
+    });
+}
+
+#[test]
+fn prints_folded_sections_with_their_figures() {
+    browser().run_test(|session| async move {
+        session.open("/chapter/time-and-clocks/").await;
+        let figures = ".deeper .lab-stage";
+        assert!(session.visible_elements(figures).await.is_empty(), "a section starts unfolded");
+
+        session.begin_print().await;
+        let total = session.eval("document.querySelectorAll('.deeper .lab-mount').length").await;
+        let printed = session.visible_elements(figures).await.len();
+        assert!(printed > 0, "no folded figure is printed");
+        assert_eq!(json!(printed), total);
+    });
+}
+
 #[test]
 fn ignores_dark_theme() {
     browser().run_test(|session| async move {

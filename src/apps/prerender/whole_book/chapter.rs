@@ -184,7 +184,7 @@ impl SegmentRenderer<'_> {
 
         let task = Task {
             class: "predict",
-            title: "Predict, then run",
+            title: "Predict",
             id: &predict.id,
             prompt: predict.prompt.as_str(),
             options: predict.options.iter().map(|option| option.text.as_str()).collect(),

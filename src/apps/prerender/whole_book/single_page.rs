@@ -1,5 +1,5 @@
 //! Rewrites a page's HTML for the single-page book: prefixes IDs with the chapter slug, makes links
-//! local, renumbers citations, and removes controls.
+//! local, renumbers citations, rewords instructions, and removes controls.
 
 use std::collections::BTreeMap;
 
@@ -18,9 +18,9 @@ const ID_SEPARATOR: &str = "--";
 const ID_ATTRIBUTES: [&str; 6] =
     ["id", "for", "aria-labelledby", "aria-describedby", "aria-controls", "headers"];
 
-/// Interactive elements, which do nothing on this page.
-const CONTROLS: &str =
-    "button, input, select, label, form, details, .run-player, .comparison-sandbox";
+/// Interactive elements, which do nothing on this page, and the hints on how to use them.
+const CONTROLS: &str = "button, input, select, label, form, details, .run-player, \
+    .comparison-sandbox, .clock-pair, .drag-handle, figcaption.needs-wasm";
 
 /// The context needed to rewrite HTML for the single-page book.
 #[derive(Clone, Debug, Default)]
@@ -44,7 +44,7 @@ pub fn link(id: &str) -> String {
 impl SinglePage {
     /// Rewrites the HTML of the chapter `slug` for this page.
     pub fn rewrite(&self, slug: &str, html: &str) -> String {
-        html::edit(html, "*", |element| {
+        html::edit(&html::with_print_wording(html), "*", |element| {
             let citation = element
                 .get_attribute("href")
                 .and_then(|url| self.sources.get(source_key(&url)?).copied());
@@ -185,6 +185,14 @@ mod tests {
             "<a href=\"chapter/time/#source-lamport1978\" \
              aria-label=\"source 3: Lamport, 1978\">3</a>.",
             "<a href=\"book/#source--lamport1978\" aria-label=\"source 40: Lamport, 1978\">40</a>.",
+        );
+    }
+
+    #[test]
+    fn rewords_instructions() {
+        check(
+            "<span data-print=\"Suppose we raise\"><span>Raise</span></span> W.",
+            "Suppose we raise W.",
         );
     }
 

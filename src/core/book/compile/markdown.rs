@@ -274,6 +274,12 @@ impl<'w, 'a> Renderer<'w, 'a, '_> {
             Tag::Emphasis => self.element("<em>", "</em>"),
             Tag::Strong => self.strong(),
             Tag::Strikethrough => self.element("<del>", "</del>"),
+            Tag::Link { dest_url, title, .. } if &*dest_url == "print:" => {
+                self.element(
+                    &format!("<span data-print=\"{}\"><span>", escape(&title)),
+                    "</span></span>",
+                );
+            }
             Tag::Link { link_type, dest_url, .. } => self.link(link_type, &dest_url, &range),
 
             Tag::HtmlBlock => {
