@@ -13,15 +13,28 @@ const SECONDS_PER_INTERACTION: usize = 30;
 /// static figure counts for its labels and its caption.
 #[must_use]
 pub fn minutes(segments: &[Segment]) -> u16 {
-    let seconds = |segment: &Segment| match segment {
+    to_minutes(segments.iter().map(seconds).sum())
+}
+
+/// Returns the [`minutes`] from the start of each segment to the end of the last.
+#[must_use]
+pub fn minutes_left(segments: &[Segment]) -> Vec<u16> {
+    // Counting words is slow enough to delay opening a chapter, so count each segment once.
+    let times: Vec<usize> = segments.iter().map(seconds).collect();
+    (0..times.len()).map(|start| to_minutes(times.iter().skip(start).sum())).collect()
+}
+
+fn seconds(segment: &Segment) -> usize {
+    match segment {
         Segment::Html(markup) => (60 * word_count(markup.as_str())).div_ceil(WORDS_PER_MINUTE),
         Segment::Lab(_) => 0,
         Segment::Live(_) | Segment::Simulation(_) | Segment::Quiz(_) | Segment::Predict(_) => {
             SECONDS_PER_INTERACTION
         }
         Segment::Exercise(_) => 60 * MINUTES_PER_EXERCISE,
-    };
+    }
+}
 
-    let total: usize = segments.iter().map(seconds).sum();
-    u16::try_from(total.div_ceil(60).max(1)).unwrap_or(u16::MAX)
+fn to_minutes(seconds: usize) -> u16 {
+    u16::try_from(seconds.div_ceil(60).max(1)).unwrap_or(u16::MAX)
 }

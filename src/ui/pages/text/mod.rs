@@ -102,14 +102,12 @@ fn progress_labels(segments: &[Segment]) -> Vec<Option<String>> {
     let sections = segments.iter().filter(|segment| segment.starts_section()).count();
 
     let mut section = 0;
-    let label = |(index, segment): (usize, &Segment)| {
+    let label = |(segment, minutes_left): (&Segment, u16)| {
         section += usize::from(segment.starts_section());
-        (segment.starts_section() && section > 1).then(|| {
-            let minutes_left = reading_time::minutes(&segments[index..]);
-            format!("{section} of {sections} · {minutes_left} min left")
-        })
+        (segment.starts_section() && section > 1)
+            .then(|| format!("{section} of {sections} · {minutes_left} min left"))
     };
-    segments.iter().enumerate().map(label).collect()
+    segments.iter().zip(reading_time::minutes_left(segments)).map(label).collect()
 }
 
 /// Renders a segment. Only prose shows its `progress`.
