@@ -85,6 +85,8 @@ fn controls_are_shown_disabled_until_loaded() {
         for page in [lab::page(lab::NAME), site::chapter_path()] {
             session.open(&page).await;
             session.expect("the control was shown disabled", "wasShownDisabled").await;
+
+session.unfold_chapter().await;
             session
                 .wait_until(
                     "all controls are enabled",
