@@ -7,7 +7,8 @@ use crate::support::session::{Session, browser};
 use crate::support::site;
 use crate::support::sweep::RECORD_LAYOUT_SHIFTS;
 
-const FONTS_LOADED: &str = "localStorage.getItem('faces')";
+/// An expression for whether the fonts are loaded, so that the next page starts with them.
+pub const FONTS_LOADED: &str = "localStorage.getItem('faces')";
 
 /// A script that delays font loading until `releaseFonts` is called.
 const DELAY_FONTS: &str =

@@ -1,5 +1,6 @@
 //! Tests that lazy section layout has no visible effect.
 
+use crate::extended::fonts::FONTS_LOADED;
 use crate::support::session::{Session, browser};
 use crate::support::site;
 
@@ -68,6 +69,10 @@ fn layout_stays_ahead_of_viewport_without_shifting() {
 #[test]
 fn lazy_and_eager_layout_have_same_height() {
     browser().run_test(|session| async move {
+        // A first visit keeps the fallback font's line breaks, which can change a section's height.
+        session.open("/about/").await;
+        session.wait_until("the fonts are loaded", FONTS_LOADED).await;
+
         let heights = "JSON.stringify([...document.querySelectorAll('.chapter-body > *')]\
             .map(e => e.offsetHeight))";
         session.open(&site::chapter_path()).await;
