@@ -337,9 +337,9 @@ fn figure_keeps_height_when_summary_changes() {
 
         let outcome = "document.querySelector('#missing-comment .lab-outcome')";
         let text = format!("{outcome}.textContent");
-        let height = format!("{outcome}.offsetHeight");
+        let height = "document.querySelector('#missing-comment .inline-lab').offsetHeight";
         let long_text = session.eval_string(&text).await;
-        let before = session.eval(&height).await;
+        let before = session.eval(height).await;
 
         let slider = "#missing-comment .lab-key-controls [type=range]";
         let end = session.eval_string(&format!("document.querySelector('{slider}').max")).await;
@@ -347,7 +347,7 @@ fn figure_keeps_height_when_summary_changes() {
 
         let is_shorter = format!("{text}.length < {} - 20", long_text.chars().count());
         session.wait_until("the summary gets shorter", &is_shorter).await;
-        assert_eq!(session.eval(&height).await, before);
+        assert_eq!(session.eval(height).await, before);
     });
 }
 
