@@ -13,7 +13,7 @@ fn embed_works_without_page_bundle() {
             .expect(
                 "only the labs bundle is loaded",
                 "!performance.getEntriesByType('resource')\
-                 .some(e => /happens-before-/.test(e.name))",
+                 .some(e => e.name.includes('/page-'))",
             )
             .await;
         session
