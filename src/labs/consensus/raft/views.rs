@@ -4,7 +4,7 @@ use hb_lab_views::{Frame, View, Views};
 use hb_sim::protocol::Cluster;
 use hb_sim::{Micros, Run};
 
-use super::params::{LENGTH, RUN_LENGTHS};
+use super::params::{LENGTH, RUN_LENGTHS, TIMEOUT, TIMEOUT_JITTER};
 use super::{Raft, logs, scene};
 
 /// Returns the scene, the logs, and the space-time diagram.
@@ -17,8 +17,8 @@ pub fn views() -> Views {
         .with_adjustment(keep_running)
 }
 
-/// Once the reader has acted, extends the run whenever playback nears its end, up to the maximum
-/// length. The length is a setting, so links still replay exactly.
+/// Once the reader has acted, extends the run when playback nears its end, if a slow election may
+/// still follow. The length is a setting, so links still replay exactly.
 fn keep_running(frame: &Frame<'_, Cluster<Raft>>) -> Option<Run> {
     /// How close playback gets to the end before the run is extended.
     const MARGIN: Micros = Micros::from_millis(500);
@@ -29,8 +29,23 @@ fn keep_running(frame: &Frame<'_, Cluster<Raft>>) -> Option<Run> {
         return None;
     }
 
+    // Any more would only add heartbeats, and crowd the actions into the start of the timeline.
+    if end >= settled_by(&frame.run) {
+        return None;
+    }
+
     let mut lengths = RUN_LENGTHS.iter().copied().map(Micros::from_signed);
     Some(frame.run.with(LENGTH, lengths.find(|length| *length > needed)?))
+}
+
+/// Returns when the elections that follow the last action have had time to finish.
+fn settled_by(run: &Run) -> Micros {
+    /// Enough for an election and a retry after a split vote, with one to spare.
+    const TIMEOUTS: u64 = 3;
+
+    let longest_timeout = run.config.get(TIMEOUT).plus(run.config.get(TIMEOUT_JITTER));
+    let last_action = run.actions.last().map_or(Micros::ZERO, |action| action.at);
+    last_action.plus(Micros(TIMEOUTS * longest_timeout.0))
 }
 
 #[cfg(test)]
@@ -45,7 +60,7 @@ mod tests {
     fn a_run_grows_only_near_its_end_while_it_plays_after_an_action() {
         let length = |settings, activity| {
             let mut context =
-                Context::simulate(&parse_run(&format!("scenario=election;{settings}")));
+                Context::simulate(&parse_run(&format!("scenario=election;timeout=5s;{settings}")));
             context.activity = activity;
             keep_running(&context.frame().unwrap()).map(|run| run.config.get(LENGTH))
         };
@@ -56,5 +71,13 @@ mod tests {
         assert_eq!(length("at=900ms", Activity { has_acted: false, ..active }), None);
         assert_eq!(length("length=2s;at=900ms", active), None);
         assert_eq!(length("length=10s;at=end", active), None);
+    }
+
+    #[test]
+    fn a_run_stops_growing_once_an_election_has_had_time() {
+        let mut context =
+            Context::simulate(&parse_run("scenario=isolate;do=300ms:crash:n3;at=end"));
+        context.activity = Activity { is_playing: true, has_changed: true, has_acted: true };
+        assert_eq!(keep_running(&context.frame().unwrap()), None);
     }
 }
