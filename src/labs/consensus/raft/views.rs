@@ -7,14 +7,20 @@ use hb_sim::{Micros, Run};
 use super::params::{LENGTH, RUN_LENGTHS, TIMEOUT, TIMEOUT_JITTER};
 use super::{Raft, logs, scene};
 
+const SCENE_LEGEND: &[&str] = &[
+    "No-op: an empty entry that a leader adds when it’s elected. Committing it also commits the \
+     entries from earlier terms.",
+    "A dashed entry isn’t committed yet.",
+];
+
 /// Returns the scene, the logs, and the space-time diagram.
 pub fn views() -> Views {
+    let cluster = View::scene("Cluster", scene::draw, scene::stats).with_legend(SCENE_LEGEND);
     let logs = View::picture("logs", "Logs", logs::draw)
         .with_options("Entries", logs::options)
         .with_hint("Select a server to inspect it or act on it.")
         .with_legend(logs::LEGEND);
-    Views::for_protocol::<Raft>([View::scene("Cluster", scene::draw, scene::stats), logs])
-        .with_adjustment(keep_running)
+    Views::for_protocol::<Raft>([cluster, logs]).with_adjustment(keep_running)
 }
 
 /// Once the reader has acted, extends the run when playback nears its end, if a slow election may

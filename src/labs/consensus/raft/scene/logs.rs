@@ -95,7 +95,13 @@ fn titles(layout: &Layout, replica: &Replica<'_>, rows: &[(Index, Row)]) -> Vec<
         vec!["log".to_owned()]
     } else if replica.commands().count() == shown.len() {
         let noops = count_of(count, "no-op");
-        vec![format!("log · {noops}"), noops, format!("{count} more"), format!("+{count}")]
+        vec![
+            count_of(count, "election no-op"),
+            format!("log · {noops}"),
+            noops,
+            format!("{count} more"),
+            format!("+{count}"),
+        ]
     } else {
         let place = if hidden.last() < shown.first() { "earlier" } else { "more" };
         vec![format!("log · {count} {place}"), format!("{count} {place}"), format!("+{count}")]

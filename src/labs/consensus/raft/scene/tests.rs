@@ -178,6 +178,14 @@ fn a_phone_says_that_the_hidden_entries_are_no_ops() {
 }
 
 #[test]
+fn a_wide_log_says_where_its_no_ops_come_from() {
+    let history =
+        simulate("scenario=isolate;servers=3;do=10ms:timeout:n3,60ms:write:n1,200ms:timeout:n4");
+    let scene = draw(&history, history.end(), Canvas::Wide);
+    assert_eq!(scene.text_of("S2/log/title").unwrap(), "2 election no-ops");
+}
+
+#[test]
 fn copies_alone_do_not_commit_an_old_entry() {
     let link = "servers=5;logs=figure-7;writes=0ms;jitter=0pct;do=10ms:timeout:n7;at=35ms";
     assert!(text(link, "callout").unwrap().ends_with("an entry from its own term."));
