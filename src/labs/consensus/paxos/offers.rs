@@ -1,16 +1,21 @@
 //! What the reader can do. Paxos has no clients, so the reader plays the network.
 
 use hb_lab_views::{Frame, Placement};
+use hb_sim::offer::Effect;
 use hb_sim::protocol::{Cluster, Protocol as _, faults};
 use hb_sim::{ActionTarget, Micros, Offer, Run, World as _, offer};
 
+use super::params::DURABLE;
 use super::{LAB, Paxos};
 
 /// The ID of the scenario that holds every message.
 const MANUAL_DELIVERY: &str = "manual-delivery";
 
 /// Returns the offers for a selection.
-pub fn offers(run: &Run, selection: ActionTarget) -> Vec<Offer> {
+pub fn offers(world: &Cluster<Paxos>, run: &Run, selection: ActionTarget) -> Vec<Offer> {
+    if is_acceptor(world, selection) {
+        return acceptor_offers(world, run, selection);
+    }
     if selection != ActionTarget::World {
         return offer::standard(run, selection);
     }
@@ -20,6 +25,51 @@ pub fn offers(run: &Run, selection: ActionTarget) -> Vec<Offer> {
         Offer::act(&faults::RELEASE, selection).labeled("Release messages"),
         Offer::act(&faults::HEAL, selection).labeled("Heal the network"),
     ]
+}
+
+fn is_acceptor(world: &Cluster<Paxos>, target: ActionTarget) -> bool {
+    world.protocol().params().acceptor_ids().any(|node| target == ActionTarget::Node(node))
+}
+
+/// Offers both kinds of crash, whether or not the acceptors are durable.
+fn acceptor_offers(world: &Cluster<Paxos>, run: &Run, acceptor: ActionTarget) -> Vec<Offer> {
+    let crash = Offer::act(&faults::CRASH, acceptor);
+    let (keep, lose) = if run.config.get(DURABLE) {
+        (crash, crash_without_durability(world, run, acceptor))
+    } else {
+        (Offer::act(&faults::CRASH_KEEP, acceptor), Some(crash))
+    };
+
+    let mut offers = vec![keep.labeled("Crash and keep its data")];
+    offers.extend(lose.map(|offer| offer.labeled("Crash and lose its data")));
+
+    let standard = offer::standard(run, acceptor);
+    offers.extend(standard.into_iter().filter(|offer| offer.id != faults::CRASH.id));
+    offers
+}
+
+/// Turns durability off and crashes an acceptor. The run's other crashes still keep their data.
+fn crash_without_durability(
+    world: &Cluster<Paxos>,
+    run: &Run,
+    acceptor: ActionTarget,
+) -> Option<Offer> {
+    let offer = Offer::act(&faults::CRASH, acceptor);
+    let crash = offer.action(world.queue().now().next()).filter(|crash| world.can_apply(crash))?;
+
+    let mut changed = run.with(DURABLE, false);
+    for action in &mut changed.actions {
+        if action.kind == faults::CRASH.id && is_acceptor(world, action.on) {
+            action.kind = faults::CRASH_KEEP.id;
+        }
+    }
+
+    let is_added = changed.add_action(crash);
+    is_added.then(|| Offer {
+        id: DURABLE.id(),
+        effect: Effect::Continue(Box::new(changed)),
+        ..offer
+    })
 }
 
 /// Offers to deliver each held message. Messages that aren't held come and go too fast for buttons,
@@ -53,7 +103,6 @@ fn manual_run() -> Option<Offer> {
 mod tests {
     use hb_diagram::scene::Canvas;
     use hb_lab_views::Context;
-    use hb_sim::offer::Effect;
     use hb_test_support::{accept, offers_at};
 
     use super::*;
@@ -72,6 +121,19 @@ mod tests {
         assert!(subjects().any(|subject| matches!(subject, ActionTarget::Link(..))));
         assert!(subjects().any(|subject| matches!(subject, ActionTarget::Message(_))));
         assert!(subjects().all(|subject| !offers_at(&run, subject).is_empty()));
+    }
+
+    #[test]
+    fn an_acceptor_loses_its_data_at_the_playhead_and_in_no_other_crash() {
+        let run = parse_run("jitter=0%;do=42ms:crash:n3;at=47ms");
+        let changed = accept(&run, ActionTarget::Node(4), "Crash and lose its data");
+
+        let expected = parse_run("durable=off;do=42ms:crash-keep:n3,47001us:crash:n4");
+        assert_eq!(changed.actions, expected.actions);
+        assert!(!changed.config.get(DURABLE));
+
+        let when_down = offers_at(&run, ActionTarget::Node(3));
+        assert!(when_down.iter().all(|offer| !offer.label.starts_with("Crash")));
     }
 
     #[test]

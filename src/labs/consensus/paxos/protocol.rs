@@ -200,8 +200,8 @@ impl Protocol for Paxos {
             .then(|| self.params().delay_with_disk_write(random))
     }
 
-    fn offers(_world: &Cluster<Self>, run: &Run, selection: ActionTarget) -> Vec<Offer> {
-        offers::offers(run, selection)
+    fn offers(world: &Cluster<Self>, run: &Run, selection: ActionTarget) -> Vec<Offer> {
+        offers::offers(world, run, selection)
     }
 
     fn properties() -> &'static [Property<Cluster<Self>>] {
