@@ -27,8 +27,11 @@ pub(super) const ALL: &[Property<Cluster<Saga>>] = &[
         .description("No step or compensation takes effect twice for the same order.")
         .check(no_double_effect)
         .tested_when(has_effects, "No step has taken effect."),
-    Property::new(MONEY_IS_CONSERVED, "Balances are correct")
-        .description("Each service’s balance equals the total of its uncompensated charges.")
+    Property::new(MONEY_IS_CONSERVED, "No extra charges or refunds")
+        .description(
+            "Each service’s balance equals the total of its uncompensated charges. A refund that \
+             is still owed doesn’t violate this.",
+        )
         .check(money_is_conserved)
         .tested_when(has_charges, "Nothing has been charged."),
     Property::new(OUTCOME_MATCHES, "Outcomes match their effects")

@@ -336,10 +336,12 @@ fn describe_position(log: &Log, saga: SagaId, params: &Params) -> Option<String>
 fn describe_service(service: &Service, params: &Params) -> String {
     let has_stock = service.step == STOCK_STEP;
     match (has_stock, service.price(params)) {
-        (true, 0) => format!("{} left", service.stock),
-        (true, _) => format!("{}, {} left", dollars(service.balance), service.stock),
+        (true, 0) => format!("{} in stock", service.stock),
+        (true, _) => {
+            format!("holds {} in payments, {} in stock", dollars(service.balance), service.stock)
+        }
         (false, 0) => format!("{} active", service.active_orders()),
-        (false, _) => dollars(service.balance),
+        (false, _) => format!("holds {} in payments", dollars(service.balance)),
     }
 }
 

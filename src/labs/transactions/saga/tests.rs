@@ -450,3 +450,14 @@ fn a_stall_is_not_blamed_on_an_event_that_arrived() {
     assert!(headline(link).ends_with("stalled: hotel hung."));
     assert!(headline(&format!("{link},30ms:order:n1")).ends_with("because hotel hung."));
 }
+
+#[test]
+fn a_service_says_what_its_money_is() {
+    let history = simulate("scenario=stuck-refund");
+    let world = history.start();
+    let mut states = world
+        .members()
+        .iter()
+        .map(|member| super::narration::state(world.protocol(), &member.state));
+    assert!(states.any(|state| state == "holds $0 in payments"));
+}
