@@ -82,7 +82,8 @@ const fn describe_incident(incident: Incident, paid: Option<i64>) -> &'static st
         Incident::KeyInUse => "The key is in use, so this request waits.",
         Incident::Mismatch => "The key was already used for another amount.",
         Incident::FailedClosed => "The bank couldn’t check the key, so it refused.",
-        Incident::PaidAfterRollback => "The crash undid both writes. Ben is paid once.",
+        Incident::RolledBack => "The crash rolled back the open transaction.",
+        Incident::PaidAfterRollback => "One transaction rolled back. Ben is paid once.",
         Incident::PaidAfterOutage => "The bank refused until the key store was back.",
         Incident::PaidAfterLoss => "The first request was lost. A retry paid Ben.",
     }

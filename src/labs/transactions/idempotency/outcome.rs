@@ -1,10 +1,10 @@
 //! What has become of the payment by one moment, and why.
 
 use hb_sim::protocol::{Cluster, Event, EventKind};
-use hb_sim::{History, Micros};
+use hb_sim::{Entry, History, Micros};
 
 use super::account;
-use super::bank::{Miss, Payment};
+use super::bank::{Miss, Payment, Step};
 use super::note::Note;
 use super::params::KeyStorage;
 use super::protocol::{BANK, Message, Payments, Response};
@@ -68,6 +68,8 @@ pub enum Incident {
     KeyInUse,
     Mismatch,
     FailedClosed,
+    /// A crash ended a payment before its transaction committed.
+    RolledBack,
     /// The payment succeeded after a crash had rolled one back.
     PaidAfterRollback,
     /// The payment succeeded after the bank had failed closed.
@@ -129,6 +131,20 @@ fn is_bank_crash(event: &Event<Payments>) -> bool {
     event.node == BANK && matches!(event.kind, EventKind::Crashed { .. })
 }
 
+/// Returns whether an event ended a payment's transaction before it committed.
+fn is_rollback(history: &PaymentHistory, entry: &Entry<Event<Payments>>) -> bool {
+    let is_paying = |at| {
+        account::bank(&history.world_at(at))
+            .is_some_and(|bank| bank.jobs.values().any(|job| job.step == Step::Pay))
+    };
+
+    // Only the configured crash leaves a note.
+    matches!(entry.event.note, Some(Note::RolledBack(_)))
+        || (is_bank_crash(&entry.event)
+            && is_paying(entry.at.minus(Micros(1)))
+            && !is_paying(entry.at))
+}
+
 fn why_repeated(
     history: &PaymentHistory,
     at: Micros,
@@ -173,16 +189,18 @@ fn latest_incident(
 ) -> Option<Incident> {
     let is_unanswered = matches!(screen, Screen::Waiting | Screen::GaveUp { .. });
     let is_paid_by_retry = payment.is_some_and(|payment| payment.attempt > 1);
-    let has_first_arrived = history.events_until(at).any(|event| {
-matches!(&event.kind, EventKind::Received(envelope) if envelope.message.attempt() == 1)
-});
+    let has_first_arrived = history.events_until(at).any(|event| match &event.kind {
+        EventKind::Received(envelope) => envelope.message.attempt() == 1,
+        _ => false,
+    });
     let is_first_replaced = is_paid_by_retry && !has_first_arrived;
 
     let mut latest = None;
     // What a payment would have overcome, if it came now.
     let mut recovery = None;
 
-    for event in history.events_until(at) {
+    for entry in history.entries_until(at) {
+        let event = &entry.event;
         if let EventKind::Lost(envelope, _) = &event.kind {
             match envelope.message {
                 Message::Response(..) if is_unanswered => latest = Some(Incident::ResponseLost),
@@ -207,7 +225,10 @@ matches!(&event.kind, EventKind::Received(envelope) if envelope.message.attempt(
                 latest = Some(Incident::FailedClosed);
                 recovery = Some(Incident::PaidAfterOutage);
             }
-            Some(Note::RolledBack(_)) => recovery = Some(Incident::PaidAfterRollback),
+            _ if is_rollback(history, entry) => {
+                latest = payment.is_none().then_some(Incident::RolledBack);
+                recovery = Some(Incident::PaidAfterRollback);
+            }
             Some(Note::Paid(..) | Note::PaidAndStored(..)) => latest = recovery,
             _ if is_bank_crash(event) && latest == Some(Incident::KeyInUse) => latest = None,
             _ => {}

@@ -84,6 +84,7 @@ fn check_causes(sample: &PaymentSample<'_>) {
             Incident::Starting => transfers(sample).is_empty(),
             Incident::ResponseLost => has_loss_at(PHONE),
             Incident::PaidAfterLoss => has_loss_at(BANK),
+            Incident::RolledBack => has_crashed || has(|note| matches!(note, Note::RolledBack(_))),
             Incident::PaidAfterRollback => has_crashed,
             Incident::Replayed => has(|note| matches!(note, Note::KeyFound(_))),
             Incident::KeyInUse => has(|note| matches!(note, Note::KeyInProgress(_))),

@@ -104,3 +104,16 @@ fn the_last_attempt_promises_no_retry() {
     let history = simulate("scenario=key-store-outage;fail-open=off;attempts=1;lost-responses=0");
     assert!(history.transcript().contains("from bank: treats the error as temporary"));
 }
+
+#[test]
+fn a_crash_mentions_the_transaction_only_if_it_ends_one() {
+    for (fault, expected) in [
+        ("crash=on", true),
+        ("do=25ms:crash:n2", true),
+        ("do=25ms:crash-keep:n2", false),
+        ("do=45ms:crash:n2", false),
+    ] {
+        let callout = explanation_of(&format!("key=payment;{fault};at=60ms")).callout;
+        assert_eq!(callout.is_some_and(|text| text.contains("transaction")), expected, "{fault}");
+    }
+}

@@ -62,7 +62,7 @@ fn a_key_turns_the_second_payment_into_a_replay() {
 fn a_crash_rolls_back_the_payment_with_its_key() {
     let link = "scenario=crash-before-key;store=atomic;at=end";
     assert_eq!(text(link, "response/1").unwrap(), "Bank crashed");
-    assert!(text(link, "callout").unwrap().contains("undid both writes"));
+    assert!(text(link, "callout").unwrap().contains("transaction rolled back"));
 }
 
 #[test]

@@ -58,7 +58,9 @@ pub fn subject(outcome: Outcome) -> Option<Column> {
     let Outcome::Consistent { incident, .. } = outcome else { return Some(Column::Payments) };
     match incident? {
         Incident::Starting | Incident::ResponseLost => None,
-        Incident::PaidAfterRollback | Incident::PaidAfterLoss => Some(Column::Payments),
+        Incident::RolledBack | Incident::PaidAfterRollback | Incident::PaidAfterLoss => {
+            Some(Column::Payments)
+        }
         Incident::Replayed
         | Incident::KeyInUse
         | Incident::Mismatch
