@@ -100,7 +100,7 @@ impl Anomalies {
 impl Finding {
     const fn describe(self) -> &'static str {
         match self {
-            Self::CacheDown => "The cache is down, so every request fails.",
+            Self::CacheDown => "Only the crashed cache can query the database.",
             Self::DatabaseDown => "The database is down, so any miss fails.",
             Self::LostWrites => "The cache lost writes that it hadn’t saved yet.",
             Self::NeverInvalidated => "A write leaves the old value in the cache.",

@@ -86,3 +86,13 @@ fn totals_that_trail_the_picture_say_when_they_end() {
     assert_eq!(stats(&history, at)[1].label, "Failed by 5 s");
     assert_eq!(stats(&history, Micros::from_secs(6))[1].label, "Failed so far");
 }
+
+#[test]
+fn a_crashed_cache_says_why_reads_do_not_fall_back() {
+    let history = simulate("rate=10;do=5100ms:crash:n1");
+    for canvas in Canvas::ALL {
+        let scene = draw(&history, history.end(), canvas);
+        assert!(scene.callout().unwrap().starts_with("Only the crashed cache can query"));
+        assert_eq!(scene.layout_problems(), [""; 0]);
+    }
+}
