@@ -57,6 +57,12 @@ impl Layout {
         Route::between(self.producer, self.station.queue)
     }
 
+    /// Returns a second wire to the queue, just under the first.
+    pub fn priority_requests(&self) -> Route {
+        let drop = 2.0 * self.dot_radius() + 3.0;
+        Route(self.requests().0.map(|point| point.offset(0.0, drop)))
+    }
+
     /// Returns the wire from the server back to the producer.
     pub fn responses(&self) -> Route {
         let height = self.canvas.pick(58.0, 66.0);

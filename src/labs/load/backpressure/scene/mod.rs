@@ -23,6 +23,8 @@ use super::world::{CRITICAL, LATENCY_TARGET, served_in_time};
 
 /// The color of the producer's credits.
 const CREDIT: Tone = Tone::Gold;
+/// The color of high-priority requests.
+const HIGH_PRIORITY: Tone = Tone::Ink;
 /// The most credits that are drawn one by one.
 const MAX_COINS: usize = 10;
 /// The server's number in actions.
@@ -55,6 +57,7 @@ pub fn draw(history: &History<Backpressure>, at: Micros, canvas: Canvas) -> Scen
     if let Some(text) = &explanation.callout {
         painter.callout(text);
     }
+    painter.priorities();
     painter.scene
 }
 
@@ -251,16 +254,43 @@ impl Painter<'_> {
         let Some(stats) = moment.snapshot.latest(Scope::Overall) else { return };
         let responses = if moment.server.fault().is_some() { 0 } else { stats.succeeded };
         let response_tone = moment.latency.map_or(Tone::Green, latency_tone);
+        let critical = moment.snapshot.latest(CRITICAL).map_or(0, |stats| stats.started);
 
         // A wire is full at the highest load, which is twice the capacity.
         for (key, route, count, tone) in [
-            ("requests", layout.requests(), stats.started, Tone::Blue),
+            ("requests", layout.requests(), stats.started.saturating_sub(critical), Tone::Blue),
+            ("priority", layout.priority_requests(), critical, HIGH_PRIORITY),
             ("responses", layout.responses(), responses, response_tone),
             ("rejections", layout.rejections(), stats.failed(), Tone::Red),
         ] {
             let density = stats.rate(count) / f64::from(2 * moment.params.capacity);
             let stream = Stream { route, density, radius: layout.dot_radius(), tone };
             stream.draw(scene, key, &moment.snapshot);
+        }
+    }
+
+    /// Adds the wire for high-priority requests, and how many of the failures were theirs.
+    fn priorities(&mut self) {
+        let Self { scene, layout, moment } = self;
+        if moment.params.critical == 0 {
+            return;
+        }
+
+        // Traces don't record priorities, so traced requests all share one wire.
+        if !moment.snapshot.is_traced() {
+            let wire = layout.priority_requests();
+            scene.add("priority", Link::arrow(wire, HIGH_PRIORITY));
+            let anchor = wire.point_at(0.5).offset(0.0, 18.0);
+            let name = Label::new("high priority", anchor, HIGH_PRIORITY);
+            scene.add_first_that_fits("priority/name", [name]);
+        }
+
+        if moment.totals.failed() > 0 {
+            let failed = moment.snapshot.recording.until(CRITICAL, moment.snapshot.at).failed();
+            let text = format!("{} of them high priority", format::number(failed as f64));
+            let anchor =
+                Point::new(layout.rejections().point_at(1.0).x - 24.0, layout.rejected_y() + 20.0);
+            scene.add_first_that_fits("priority/failed", [Label::new(text, anchor, HIGH_PRIORITY)]);
         }
     }
 

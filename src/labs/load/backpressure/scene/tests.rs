@@ -109,3 +109,14 @@ fn credits_are_not_said_to_limit_exempt_requests() {
     assert!(scene.description().ends_with("are exempt."));
     assert_eq!(scene.text_of("server/rate").unwrap(), "handles up to ~100/s");
 }
+
+#[test]
+fn the_picture_says_whose_requests_were_rejected() {
+    for (order, is_spared) in [("priority", true), ("fifo", false)] {
+        let history = simulate(&format!("scenario=priority;order={order}"));
+        for canvas in Canvas::ALL {
+            let text = draw(&history, history.end(), canvas).text_of("priority/failed").unwrap();
+            assert_eq!(text == "0 of them high priority", is_spared, "{text}");
+        }
+    }
+}
