@@ -74,9 +74,9 @@ pub fn stats_with(
 
 fn overlap(&Params { n, w, r, sloppy, .. }: &Params) -> Stat {
     if w + r <= n {
-        Stat::new("W + R ≤ N", "Might not overlap", Tone::Red)
+        Stat::new("W + R ≤ N", "Might miss", Tone::Red)
     } else if sloppy {
-        Stat::new("Sloppy quorums", "Might not overlap", Tone::Red)
+        Stat::new("Sloppy quorums", "Might miss", Tone::Red)
     } else {
         Stat::new("W + R > N", "Must overlap", Tone::Green)
     }
