@@ -1,9 +1,10 @@
 //! The facts that one frame draws.
 
-use hb_sim::protocol::{Cluster, NodeId, Status};
+use hb_sim::protocol::{Cluster, EventKind, NodeId, Status};
+use hb_sim::{History, Micros};
 
 use super::operations::{Focus, Operation, reads};
-use super::{Node, Quorum, READER, price};
+use super::{Message, Node, Note, Quorum, READER, price};
 
 /// A replica or a spare, and its part in the two quorums.
 #[derive(Clone, Debug)]
@@ -69,4 +70,24 @@ pub(super) fn shows_reader(world: &Cluster<Quorum>, end: &Cluster<Quorum>, reade
         || reads(end).any(|read| read.client == reader)
         || world.status(reader) != Status::Up
         || has_only_badge()
+}
+
+/// A version that anti-entropy copied from one replica to another.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Repair {
+    pub from: NodeId,
+    pub to: NodeId,
+    pub version: u32,
+}
+
+/// Returns the latest repair that changed a replica.
+pub(super) fn latest_repair(history: &History<Cluster<Quorum>>, at: Micros) -> Option<Repair> {
+    history.events_until(at).rev().find_map(|event| match (&event.kind, &event.note) {
+        (EventKind::Received(envelope), Some(Note::Stored(version, _)))
+            if matches!(envelope.message, Message::Sync { .. }) =>
+        {
+            Some(Repair { from: envelope.from, to: envelope.to, version: *version })
+        }
+        _ => None,
+    })
 }

@@ -117,6 +117,16 @@ impl Layout {
         }
     }
 
+    /// Returns an arrow between two replicas, which arches just over any that are in the way.
+    pub fn repair(self, from: NodeId, to: NodeId) -> Route {
+        let [source, target] = [from, to].map(|node| self.cylinder(node));
+        if from.abs_diff(to) == 1 {
+            Route::between(source, target)
+        } else {
+            Route::arch(source.top_center(), target.top_center(), self.canvas.pick(7.0, 12.0))
+        }
+    }
+
     /// Returns the curve from a client to a replica's column, which stays out of the row of titles.
     pub fn link(self, client: NodeId, replica: NodeId) -> Route {
         if client != WRITER {

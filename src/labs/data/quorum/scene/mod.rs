@@ -17,7 +17,7 @@ use hb_sim::{History, Micros};
 
 use self::layout::{BOX_OUTSET, Layout};
 pub use self::stats::{TrialSource, stats, stats_with};
-use super::moment::{self, Replica, shows_reader};
+use super::moment::{self, Repair, Replica, shows_reader};
 use super::nodes::{Client, clients};
 use super::operations::{Focus, Progress, writes};
 use super::outcome::{Outcome, ReadResult};
@@ -29,6 +29,8 @@ const WRITE: Tone = Person::ANA.tone;
 const READ: Tone = Person::BEN.tone;
 /// The color of the replicas that are in both quorums. `style/labs/quorum.css` makes it opaque.
 const SHARED: Tone = Tone::Gold;
+/// The color of a repair between two replicas.
+const REPAIR: Tone = Tone::Green;
 
 /// Draws the latest read as of `at`, and the write that it should see.
 pub fn draw(history: &History<Cluster<Quorum>>, at: Micros, canvas: Canvas) -> Scene {
@@ -62,6 +64,9 @@ pub fn draw(history: &History<Cluster<Quorum>>, at: Micros, canvas: Canvas) -> S
     }
     painter.answers();
     let labeled = painter.label_late_writes();
+    if let Some(repair) = moment::latest_repair(history, at) {
+        painter.repair(repair);
+    }
     painter.messages(at, &labeled);
     painter.scene
 }
@@ -184,6 +189,25 @@ impl Painter<'_> {
             let end = self.layout.writer_arrow(replica.id);
             let link = if is_connected { Link::arrow(end, tone) } else { Link::idle(end) };
             self.scene.add(key("arrow"), link);
+        }
+    }
+
+    /// Leaves a repair on screen while it explains how a replica got the write that is shown.
+    fn repair(&mut self, Repair { from, to, version }: Repair) {
+        let is_shown = self.focus.write.is_some_and(|write| write.version == version);
+        let is_kept =
+            self.replicas.iter().any(|replica| replica.id == to && replica.version == version);
+        if !is_shown || !is_kept {
+            return;
+        }
+
+        let route = self.layout.repair(from, to);
+        self.scene.add("repair", Link::arrow(route, REPAIR));
+
+        // A pill hides the border of a quorum's box, but needs more room.
+        let anchor = route.point_at(0.5).offset(0.0, -16.0);
+        if !self.scene.add_first_that_fits("repair/name", [Pill::new("repair", anchor, REPAIR)]) {
+            self.scene.add_first_that_fits("repair/name", [Label::new("repair", anchor, REPAIR)]);
         }
     }
 

@@ -157,3 +157,17 @@ fn an_abandoned_write_is_not_shown_as_waiting() {
     let link = "w=3;r=3;do=0ms:crash-keep:n4,100ms:read:n1";
     assert_eq!(final_text(link, "quorum/blue/title"), "Abandoned write of $25");
 }
+
+#[test]
+fn a_repair_stays_on_screen_after_it_arrives() {
+    let history = simulate(
+        "scenario=anti-entropy;r=2;writes=2;write-interval=200ms;anti-entropy=100ms;\
+         do=190ms:cut:n1-n6,400ms:heal",
+    );
+    for canvas in Canvas::ALL {
+        let label =
+            |millis| draw(&history, Micros::from_millis(millis), canvas).text_of("repair/name");
+        assert_eq!(label(290), None);
+        assert_eq!(label(360).unwrap(), "repair");
+    }
+}
