@@ -9,6 +9,7 @@ use hb_components::site::lab_loader::{
     LABS_WASM_HASH_META, READY_ATTR, REQUESTED_FLAG, WANTED_ATTR, WASM_FETCH_PROPERTY,
 };
 use hb_components::site::load_status::LOADING_MESSAGE;
+use hb_components::site::release::LoadFailure;
 use maud::{Markup, PreEscaped, html};
 use serde_json::json;
 
@@ -39,6 +40,8 @@ pub fn script(page: &Script) -> Markup {
         ("$WANTED", WANTED_ATTR),
         ("$READY", READY_ATTR),
         ("$LOADING_MESSAGE", LOADING_MESSAGE),
+        ("$NETWORK_MESSAGE", LoadFailure::Network.message()),
+        ("$FILE_MESSAGE", LoadFailure::FileUnavailable.message()),
         ("$FIRST_LOADED", FIRST_LOADED_EVENT),
         ("$FIRST", FIRST_ATTR),
         ("$ELEMENT_COUNT", ELEMENT_COUNT_ATTR),

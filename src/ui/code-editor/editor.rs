@@ -20,7 +20,12 @@ fn on_input(workspace: Workspace, event: &web_sys::Event) {
 /// Renders the text area, and then the editor once its script has loaded.
 pub fn view(workspace: Workspace) -> impl IntoView {
     let script = RwSignal::new(Status::Loading);
-    Effect::new(move |_| custom_element::load(EDITOR_ELEMENT, script));
+    let load = move || custom_element::load(EDITOR_ELEMENT, script);
+    Effect::new(move |_| load());
+    let notice = move || match script.get() {
+        Status::Failed(failure) => Some(failure.notice("the full editor", load)),
+        Status::Loading | Status::Defined => None,
+    };
 
     // If the script fails, the text area stays.
     let is_loaded = Memo::new(move |_| script.get() == Status::Defined);
@@ -30,6 +35,7 @@ pub fn view(workspace: Workspace) -> impl IntoView {
         <div class="code-text" translate="no">
             {editor}
         </div>
+        {notice}
     }
 }
 

@@ -186,6 +186,7 @@ fn toolbar(workspace: Workspace) -> impl IntoView {
     view! {
         <div class="code-toolbar">
             <p role="alert">{error}</p>
+            {move || Some(task.load_failure()?.notice("the tests", move || workspace.run_tests()))}
             <button
                 type="button"
                 class="lab-primary"

@@ -1,9 +1,11 @@
 //! The state of an exercise's page, and what the reader can do to it.
 
+use hb_components::dom::storage;
 use hb_components::dom::task::{Task, TaskState};
 use hb_components::dom::{browser, url_codec};
 use hb_components::reactive::shared::Shared;
 use hb_components::site::design_url::exercise_url;
+use hb_components::site::release;
 use hb_components::site::study_store;
 use hb_exercises::javascript::{Job, RUN_TIMEOUT, timed_out};
 use hb_exercises::{Case, Counterexample, Plan, Report, Stage};
@@ -20,17 +22,14 @@ const MAX_RECORDING_BYTES: f64 = 32e6;
 /// crafted link could decompress to enough text to freeze the editor.
 const MAX_LINK_TEXT_BYTES: usize = 4 * MAX_CODE_BYTES;
 
-const NO_WORKER: &str = "This copy of the site was built without npm, so it can’t run the tests. \
-                         Install npm and build it again.";
-const WORKER_FAILED: &str =
-    "The tests failed to load, or crashed. Check your connection, and run them again.";
+const WORKER_CRASHED: &str = "The tests crashed. Run them again.";
 const INVALID_RECORDING: &str =
     "That file isn’t a recording. Make one with “lab code --recording FILE.”";
 const DAMAGED_LINK: &str =
     "This link is damaged or cut short, so this is your own code. Ask for the link again.";
 
 /// Where the code in the editor came from, if it isn't the reader's.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
     /// A link that someone shared.
     Link,
@@ -179,11 +178,6 @@ impl Workspace {
 
     /// Tests the code in the editor. If it's the reader's own and it passes, saves that.
     pub fn run_tests(self) {
-        if browser::meta(WORKER_META).is_none() {
-            self.error.set(Some(NO_WORKER));
-            return;
-        }
-
         let job = untrack(|| Job {
             code: self.code.get(),
             tests: self.with_stage(|stage| stage.tests.clone()),
@@ -204,12 +198,8 @@ impl Workspace {
     }
 
     /// Returns a link to the code in the editor, or `None` if the browser can't compress it.
-    ///
-    /// The link holds the stage's ID on its first line, and then the code.
     pub async fn link(self) -> Option<String> {
-        let text = untrack(|| {
-            format!("{}\n{}", self.with_stage(|stage| stage.id.clone()), self.code.read())
-        });
+        let text = self.link_text();
         let page = exercise_url(&self.start.read_value().id);
         url_codec::encode_url(&page, &text).await
     }
@@ -300,8 +290,42 @@ impl Workspace {
         let first_unpassed = (0..self.stage_count()).find(|&stage| !self.has_passed(stage));
         self.stage.set(first_unpassed.unwrap_or(self.stage_count() - 1));
 
-        spawn_local(self.open_link());
+        // A copy from before a reload has the reader's edits, and its link doesn't.
+        if !self.restore_copy() {
+            spawn_local(self.open_link());
+        }
+        release::before_reload(move || untrack(|| self.stash_copy()));
         browser::on_window(leptos::ev::hashchange, move |_| spawn_local(self.open_link()));
+    }
+
+    /// Keeps a temporary copy, or code that is too long to save, for [`Self::restore_copy`].
+    fn stash_copy(self) {
+        if *self.code.read() != self.own_code() {
+            let origin = self.origin.get().unwrap_or(Origin::Link);
+            storage::write_session(&self.stash_key(origin), &self.link_text());
+        }
+    }
+
+    /// Shows the code that was unsaved before a reload. Returns whether there was any.
+    fn restore_copy(self) -> bool {
+        for origin in [Origin::Link, Origin::Solution] {
+            let text = storage::take_session(&self.stash_key(origin)).unwrap_or_default();
+            if let Some((stage, code)) = self.parse_link(&text) {
+                self.select_stage(stage);
+                self.show_copy(origin, code.to_owned());
+                return true;
+            }
+        }
+        false
+    }
+
+    fn stash_key(self, origin: Origin) -> String {
+        format!("unsaved-code/{}/{origin:?}", self.start.read_value().id)
+    }
+
+    /// Returns the stage's ID on one line, and then the code.
+    fn link_text(self) -> String {
+        untrack(|| format!("{}\n{}", self.with_stage(|stage| stage.id.clone()), self.code.read()))
     }
 
     /// Shows the code in the URL's fragment, if there is any.
@@ -347,10 +371,10 @@ impl Workspace {
         }
     }
 
-    /// Reports a worker that failed, and stops one that makes no progress.
+    /// Reports a worker that crashed, and stops one that makes no progress.
     fn watch_task(self) {
         match self.task.state.get() {
-            TaskState::Failed => self.error.set(Some(WORKER_FAILED)),
+            TaskState::Failed => self.error.set(Some(WORKER_CRASHED)),
             // Each progress report restarts the timer. Until the first, the worker may be loading.
             TaskState::Running(done) if done > 0.0 => {
                 let stop = move || {

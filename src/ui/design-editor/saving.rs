@@ -1,13 +1,15 @@
 //! Restores and autosaves the reader's work, and keeps it apart from designs that others share.
 
-use hb_components::dom::{browser, url_codec};
+use hb_components::dom::{browser, storage, url_codec};
 use hb_components::site::design_url::{MEETING_PARAM, SANDBOX, design_url};
+use hb_components::site::release::{self, LoadFailure};
 use hb_components::site::study_store;
 use hb_design::link;
 use hb_service_sim::Experiment;
 use hb_study::{Document, MAX_TEXT_LEN};
 use leptos::prelude::*;
 use wasm_bindgen::JsValue;
+use web_sys::File;
 
 use crate::results::Results;
 use crate::state::{Editor, Tab};
@@ -23,6 +25,8 @@ pub(crate) struct Saving {
     pub editor: Editor,
     /// Why something couldn't be opened or saved as it was.
     pub error: RwSignal<Option<String>>,
+    /// A file that is waiting because the importer failed to load.
+    pub failed_import: RwSignal<Option<(File, LoadFailure)>, LocalStorage>,
     /// The number of stages passed.
     passed: RwSignal<usize>,
     /// The reader's own work, as it was last restored or edited.
@@ -36,6 +40,7 @@ impl Saving {
         let saving = Self {
             editor,
             error: RwSignal::new(None),
+            failed_import: RwSignal::new_local(None),
             passed,
             own: StoredValue::new(editor.experiment.get_untracked()),
         };
@@ -46,6 +51,8 @@ impl Saving {
                 saving.restore();
                 saving.open_meeting();
                 saving.open_link();
+                saving.open_payload(storage::take_session(&saving.stash_key()));
+                release::before_reload(move || untrack(|| saving.stash()));
                 browser::on_window(leptos::ev::hashchange, move |_| saving.open_link());
             });
         });
@@ -164,7 +171,27 @@ impl Saving {
 
     /// Opens the design in the URL's fragment, if there is one.
     fn open_link(self) {
-        match url_codec::payload(&browser::fragment()).map(|payload| self.decode(&payload)) {
+        self.open_payload(url_codec::payload(&browser::fragment()));
+    }
+
+    /// Keeps a temporary copy, or a design that is too large to save, through a reload.
+    fn stash(self) {
+        let Ok(payload) = link::encode(&self.editor.experiment.read(), self.editor.stage.get())
+        else {
+            return;
+        };
+        if self.editor.is_shared.get() || payload.len() > MAX_TEXT_LEN {
+            storage::write_session(&self.stash_key(), &payload);
+        }
+    }
+
+    fn stash_key(self) -> String {
+        format!("unsaved-design/{}", self.id())
+    }
+
+    /// Opens a link's payload as a temporary copy.
+    fn open_payload(self, payload: Option<String>) {
+        match payload.map(|payload| self.decode(&payload)) {
             Some(Ok((experiment, stage))) => {
                 self.open_shared(experiment);
                 self.editor.stage.set(stage);

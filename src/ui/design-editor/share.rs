@@ -168,9 +168,10 @@ fn design_file(editor: Editor) -> Result<String, hb_service_sim::Error> {
 
 /// Opens a design file as a shared design, or reports why it can't be opened.
 async fn open_file(saving: Saving, file: File, ImportLoader(load_import): ImportLoader) {
+    saving.failed_import.try_set(None);
     let Some(import) = load_import().await else {
-        let reason = diagnose_failure().await.message();
-        saving.error.try_set(Some(format!("Couldn’t import {}. {reason}", file.name())));
+        let failure = diagnose_failure().await;
+        saving.failed_import.try_set(Some((file, failure)));
         return;
     };
 
@@ -241,9 +242,18 @@ pub(crate) fn banner(saving: Saving) -> AnyView {
 
     view! {
         {move || saving.error.get().map(error)}
+        {move || import_notice(saving)}
         <div role="status">{move || saving.editor.is_shared.get().then(shared)}</div>
     }
     .into_any()
+}
+
+/// Renders the notice for an importer that failed to load. A retry opens the same file.
+fn import_notice(saving: Saving) -> Option<AnyView> {
+    let (file, failure) = saving.failed_import.get()?;
+    let loader = use_context::<ImportLoader>()?;
+    let retry = move || spawn_local(open_file(saving, file.clone(), loader));
+    Some(failure.notice("the file importer", retry))
 }
 
 /// Moves the focus off a control that is about to disappear.

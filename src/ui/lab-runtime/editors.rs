@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use futures::future::LocalBoxFuture;
-use hb_components::dom::browser;
 use hb_components::player::playback::ComparisonRun;
 use hb_components::site::release::{LoadFailure, diagnose_failure};
 use hb_lab_editors::{Host, OpenEditor, Pane};
@@ -82,19 +81,9 @@ impl Editors {
         };
         fetch();
 
-        let status = move || {
-            let Some(failure) = failure.get() else { return "Loading this view…".into_any() };
-            let recover = move |_| match failure {
-                LoadFailure::NewRelease => browser::reload(),
-                LoadFailure::Network | LoadFailure::FileUnavailable => fetch(),
-            };
-            view! {
-                {format!("This view failed to load. {} ", failure.message())}
-                <button type="button" on:click=recover>
-                    {failure.button_label()}
-                </button>
-            }
-            .into_any()
+        let status = move || match failure.get() {
+            Some(failure) => failure.notice("this view", fetch),
+            None => "Loading this view…".into_any(),
         };
         view! {
             <p class="lab-view-status" role="status">

@@ -21,7 +21,7 @@ use web_sys::HtmlElement;
 
 use super::render::{CAPTION, Presentation, caption, view};
 use crate::editors::{EditorLoader, InitialEditor};
-use crate::sandbox::{ChosenDesign, SandboxLinker};
+use crate::sandbox::{ChosenDesign, LinkError, SandboxLinker};
 use hb_components::dom::browser;
 use hb_components::hydrate::hydration::{
     DomChanged, HydrationMode, run_hydration, yield_to_browser,
@@ -36,7 +36,7 @@ use hb_components::site::lab_loader::{
     self, ANSWER_ATTR, EDITOR, EXERCISE, FIGURE_ATTR, FIRST_ATTR, INITIAL_RUN_ATTR, LAB_ATTR,
     LESSON_ATTR, METRIC_ATTR, READY_ATTR, REQUESTED_RUN_ATTR, STANDALONE_ATTR, TASKS_ATTR, events,
 };
-use hb_components::site::release::{LoadFailure, diagnose_failure};
+use hb_components::site::release::diagnose_failure;
 use hb_components::site::{load_status, storage_notice};
 use hb_lab_editors::OpenEditor;
 use hb_lab_views::{Editor, Playable};
@@ -94,14 +94,16 @@ pub struct ChunkLoaders {
 }
 
 impl ChunkLoaders {
-    /// Loads the editor and returns the URL that opens a design, or a message for the reader.
-    async fn sandbox_url(self, (recordings, index): ChosenDesign) -> Result<String, String> {
+    /// Loads the editor and returns the URL that opens a design.
+    async fn sandbox_url(self, (recordings, index): ChosenDesign) -> Result<String, LinkError> {
         // A new setting may have removed the chosen design.
-        let recording =
-            recordings.get(index).or(recordings.first()).ok_or("This run has no design.")?;
+        let recording = recordings
+            .get(index)
+            .or(recordings.first())
+            .ok_or_else(|| LinkError::Invalid("This run has no design.".to_owned()))?;
         match (self.editor)().await {
-            Ok(editor) => (editor.sandbox_url)(recording),
-            Err(ChunkLoadError) => Err(diagnose_failure().await.message().to_owned()),
+            Ok(editor) => (editor.sandbox_url)(recording).map_err(LinkError::Invalid),
+            Err(ChunkLoadError) => Err(LinkError::NotLoaded(diagnose_failure().await)),
         }
     }
 
@@ -331,9 +333,8 @@ impl Runtime {
     async fn offer_retry(self, mount: HtmlElement, on_ready: fn()) {
         let failure = diagnose_failure().await;
         let retry_mount = mount.clone();
-        load_status::show_failure(&mount, failure, move || match failure {
-            LoadFailure::NewRelease => browser::reload(),
-            LoadFailure::Network | LoadFailure::FileUnavailable => self.open(retry_mount, on_ready),
+        load_status::show_failure(&mount, failure, move || {
+            self.open(retry_mount.clone(), on_ready);
         });
     }
 

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use futures::future::LocalBoxFuture;
 use hb_components::hydrate::control_group::ControlGroup;
 use hb_components::reactive::shared::Shared;
+use hb_components::site::release::LoadFailure;
 use hb_service_lab::Recording;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -14,18 +15,30 @@ use crate::controls::menu;
 /// A lab's recordings, and the position of the one to open.
 pub type ChosenDesign = (Shared<Arc<[Recording]>>, usize);
 
-/// Browser-only context that returns a design's sandbox URL, or a message for the reader. It
-/// loads the editor's chunk when called, so that labs don't include the link encoder.
-pub type SandboxLinker = Callback<ChosenDesign, LocalBoxFuture<'static, Result<String, String>>>;
+/// Why a design has no sandbox URL.
+#[derive(Debug)]
+#[cfg_attr(not(feature = "hydrate"), expect(dead_code, reason = "only the browser makes links"))]
+pub enum LinkError {
+    /// The editor's chunk failed to load.
+    NotLoaded(LoadFailure),
+    /// The design can't be put in a link, as this message tells the reader.
+    Invalid(String),
+}
+
+/// Browser-only context that returns a design's sandbox URL. It loads the editor's chunk when
+/// called, so that labs don't include the link encoder.
+pub type SandboxLinker = Callback<ChosenDesign, LocalBoxFuture<'static, Result<String, LinkError>>>;
 
 /// Renders the button, its status line, and a menu of the designs if there are several.
 pub fn controls(recordings: Memo<Shared<Arc<[Recording]>>>) -> AnyView {
     let linker = use_context::<SandboxLinker>();
     let design = RwSignal::new(0);
     let status = RwSignal::new(String::new());
-    let open = move |_| {
+    let failure = RwSignal::new(None::<LoadFailure>);
+    let open = move || {
         let Some(linker) = linker else { return };
         let url = linker.run((recordings.get_untracked(), design.get_untracked()));
+        failure.set(None);
         status.set("Loading the design sandbox…".to_owned());
 
         spawn_local(async move {
@@ -35,12 +48,11 @@ pub fn controls(recordings: Memo<Shared<Arc<[Recording]>>>) -> AnyView {
                 return;
             }
 
+            status.set(String::new());
             match url {
-                Ok(url) => {
-                    navigate(&url);
-                    status.set(String::new());
-                }
-                Err(message) => status.set(message),
+                Ok(url) => navigate(&url),
+                Err(LinkError::NotLoaded(reason)) => failure.set(Some(reason)),
+                Err(LinkError::Invalid(message)) => status.set(message),
             }
         });
     };
@@ -57,10 +69,11 @@ pub fn controls(recordings: Memo<Shared<Arc<[Recording]>>>) -> AnyView {
     view! {
         <ControlGroup class="lab-sandbox" label="Design sandbox">
             {menu}
-            <button type="button" data-command="open-sandbox" on:click=open>
+            <button type="button" data-command="open-sandbox" on:click=move |_| open()>
                 "Open in the design sandbox"
             </button>
             <span role="status">{status}</span>
+            {move || failure.get().map(|failure| failure.notice("the design sandbox", open))}
         </ControlGroup>
     }
     .into_any()

@@ -61,9 +61,7 @@ pub fn ChapterPage() -> impl IntoView {
         Some(LoadState::Loading) => {
             view! { <ChapterLoading card=library.card(&slug.get()).cloned() /> }.into_any()
         }
-        Some(LoadState::Failed(error)) => {
-            view! { <ChapterError slug=slug.get() error /> }.into_any()
-        }
+        Some(LoadState::Failed(error)) => error.page(),
         None => view! { <NotFoundPage /> }.into_any(),
     }
 }
@@ -80,31 +78,6 @@ fn ChapterLoading(card: Option<ChapterCard>) -> impl IntoView {
                     "Loading the chapter…"
                 </p>
             </div>
-        </div>
-    }
-}
-
-/// The error shown when the chapter fails to load.
-#[component]
-fn ChapterError(slug: String, error: String) -> impl IntoView {
-    let library = expect_context::<Library>();
-    let url = chapter_url(&slug);
-    let retry = move |_| library.retry_chapter(&slug);
-
-    view! {
-        <div class="page">
-            <h1 tabindex="-1">"Couldn’t load the chapter"</h1>
-            <p role="alert">{error}</p>
-            <p>
-                <button type="button" on:click=retry>
-                    "Try again"
-                </button>
-                " or "
-                <a href=url rel="external">
-                    "reload the page"
-                </a>
-                "."
-            </p>
         </div>
     }
 }

@@ -30,7 +30,7 @@ pub fn GlossaryPage() -> impl IntoView {
     let body = move || match glossary.get() {
         LoadState::Ready(entries) => view! { <Entries entries=entries.to_vec() /> }.into_any(),
         LoadState::Loading => view! { <p class="muted">"Loading the glossary…"</p> }.into_any(),
-        LoadState::Failed(error) => view! { <p role="alert">{error}</p> }.into_any(),
+        LoadState::Failed(error) => error.notice("the glossary"),
     };
     view! {
         <div class="page glossary">

@@ -195,7 +195,10 @@ impl Prediction {
             });
 
             for verdict in query_all_in(&prediction.section, "[role=status]") {
-                verdict.set_text_content(Some(verdict_text(guess, engine)));
+                match engine.transpose() {
+                    Ok(answer) => verdict.set_text_content(Some(verdict_text(guess, answer))),
+                    Err(failure) => prediction.show_failure(&verdict, failure),
+                }
             }
             if matches!(engine, Some(Ok(_))) {
                 for explanation in query_all_in(&prediction.section, ".explain") {
@@ -203,6 +206,15 @@ impl Prediction {
                 }
             }
         });
+    }
+
+    fn show_failure(&self, verdict: &Element, failure: LoadFailure) {
+        let Self { bundle, guess, .. } = *self;
+        let retry = move || {
+            bundle.request();
+            guess.notify();
+        };
+        failure.show_in(verdict, "the simulator", Box::new(retry));
     }
 
     /// Sets `class` on exactly those options whose value satisfies `predicate`.
@@ -240,24 +252,12 @@ pub fn copy_listing(event: &web_sys::Event) {
     });
 }
 
-/// Returns the feedback message for a prediction.
-pub fn verdict_text<T: Copy + PartialEq>(
-    guess: T,
-    engine: Option<Result<Option<T>, LoadFailure>>,
-) -> &'static str {
+/// Returns the feedback message for a prediction. `engine` is `None` until the simulator answers.
+pub fn verdict_text<T: Copy + PartialEq>(guess: T, engine: Option<Option<T>>) -> &'static str {
     match engine {
-        Some(Ok(Some(value))) if value == guess => {
-            "Correct. That’s what happened in the simulation."
-        }
-        Some(Ok(Some(_))) => "Not quite. The simulation gave a different result.",
-        Some(Ok(None)) => "The simulator could not run this scenario.",
-        Some(Err(LoadFailure::NewRelease)) => {
-            "Couldn’t load the simulator because the book has been updated. \
-             Reload the page and choose again."
-        }
-        Some(Err(_)) => {
-            "Couldn’t load the simulator. Check your connection. Choose again to retry."
-        }
+        Some(Some(value)) if value == guess => "Correct. That’s what happened in the simulation.",
+        Some(Some(_)) => "Not quite. The simulation gave a different result.",
+        Some(None) => "The simulator could not run this scenario.",
         None => "Loading the simulator…",
     }
 }
@@ -292,12 +292,9 @@ mod tests {
     #[test]
     fn verdict_follows_engine_result() {
         let verdict = |answer| verdict_text(3, Some(answer));
-        assert!(verdict(Ok(Some(3))).starts_with("Correct"));
-        assert!(verdict(Ok(Some(4))).starts_with("Not quite"));
-        assert!(verdict(Ok(None)).contains("could not"));
+        assert!(verdict(Some(3)).starts_with("Correct"));
+        assert!(verdict(Some(4)).starts_with("Not quite"));
+        assert!(verdict(None).contains("could not"));
         assert!(verdict_text(3, None).contains("Loading"));
-        assert!(verdict(Err(LoadFailure::Network)).contains("Choose again"));
-        let outdated = verdict(Err(LoadFailure::NewRelease));
-        assert!(outdated.contains("Reload the page"), "{outdated}");
     }
 }

@@ -68,12 +68,7 @@ pub fn routed_page(
             </p>
         }
         .into_any(),
-        Some(LoadState::Failed(error)) => view! {
-            <p class="page" role="alert">
-                {error}
-            </p>
-        }
-        .into_any(),
+        Some(LoadState::Failed(error)) => error.page(),
         None => view! { <NotFoundPage /> }.into_any(),
     }
 }

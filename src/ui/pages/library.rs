@@ -2,6 +2,7 @@
 //! fetched since.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
 use std::sync::Arc;
 
 use leptos::prelude::*;
@@ -17,7 +18,7 @@ use hb_book::{
     PageCard, Question, QuestionCard, QuestionList,
 };
 use hb_components::dom::browser;
-use hb_components::site::release::diagnose_failure;
+use hb_components::site::release::{LoadFailure, diagnose_failure};
 
 /// The data embedded in a prerendered page for hydration.
 ///
@@ -58,8 +59,38 @@ pub enum LoadState<T> {
     Loading,
     /// The value has loaded.
     Ready(Arc<T>),
-    /// Loading failed with this error message.
-    Failed(String),
+    /// Loading failed.
+    Failed(FailedLoad),
+}
+
+/// A file that failed to load, and the way to fetch it again.
+#[derive(Clone)]
+pub struct FailedLoad {
+    reason: LoadFailure,
+    retry: Arc<dyn Fn() + Send + Sync>,
+}
+
+impl FailedLoad {
+    /// Finds out why a file failed to load.
+    pub async fn diagnose(retry: Arc<dyn Fn() + Send + Sync>) -> Self {
+        Self { reason: diagnose_failure().await, retry }
+    }
+
+    /// Renders the notice, which calls the file `part`.
+    pub fn notice(self, part: &str) -> AnyView {
+        self.reason.notice(part, move || (self.retry)())
+    }
+
+    /// Renders the notice in place of a whole page.
+    pub fn page(self) -> AnyView {
+        view! { <div class="page">{self.notice("this page")}</div> }.into_any()
+    }
+}
+
+impl fmt::Debug for FailedLoad {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.reason.fmt(formatter)
+    }
 }
 
 impl<T> Clone for LoadState<T> {
@@ -77,7 +108,7 @@ impl<T> PartialEq for LoadState<T> {
         match (self, other) {
             (Self::Loading, Self::Loading) => true,
             (Self::Ready(a), Self::Ready(b)) => Arc::ptr_eq(a, b),
-            (Self::Failed(a), Self::Failed(b)) => a == b,
+            (Self::Failed(a), Self::Failed(b)) => Arc::ptr_eq(&a.retry, &b.retry),
             _ => false,
         }
     }
@@ -98,7 +129,7 @@ impl<T> LoadState<T> {
                 </p>
             }
             .into_any(),
-            Self::Failed(error) => view! { <p role="alert">{error}</p> }.into_any(),
+            Self::Failed(error) => error.notice("this content"),
         }
     }
 }
@@ -278,13 +309,6 @@ impl Library {
         }
     }
 
-    /// Retries a chapter that failed to load.
-    pub fn retry_chapter(&self, slug: &str) {
-        if let Some(card) = self.card(slug) {
-            start_load(self.chapters, &card.data);
-        }
-    }
-
     /// Like [`Library::chapter`], for a reference page.
     #[must_use]
     pub fn page(&self, slug: &str) -> Option<LoadState<Page>> {
@@ -339,13 +363,6 @@ impl Library {
         Some(get_or_load(self.pages, &card.data))
     }
 
-    /// Fetches a figure of the home page again if it failed to load.
-    pub fn retry_home_figure(&self, index: usize) {
-        if let Some(card) = self.contents.home_figures.get(index) {
-            reload_if_failed(self.pages, &card.data);
-        }
-    }
-
     /// Returns the glossary, fetching it if needed.
     #[must_use]
     pub fn glossary(&self) -> LoadState<Vec<GlossaryEntry>> {
@@ -369,13 +386,6 @@ impl Library {
                 LoadState::Ready(questions.iter().find(|question| question.id == id)?.clone())
             }
         })
-    }
-
-    /// Fetches a chapter's answers again if they failed to load.
-    pub fn retry_answers(&self, chapter: &str) {
-        if let Some(card) = self.card(chapter) {
-            reload_if_failed(self.answers, &card.answers);
-        }
     }
 
     /// Returns the study groups' courses, fetching them if needed.
@@ -489,7 +499,15 @@ where
         cache.states.update(|states| {
             states.insert(path.clone(), LoadState::Loading);
         });
-        let state = fetch(&path).await;
+        let state = match fetch(&path).await {
+            Some(value) => LoadState::ready(value),
+            None => {
+                let path = path.clone();
+                let retry = Arc::new(move || reload_if_failed(cache, &path));
+                retry_when_online(retry.clone());
+                LoadState::Failed(FailedLoad::diagnose(retry).await)
+            }
+        };
 
         cache.in_flight.update_value(|paths| {
             paths.remove(&path);
@@ -500,13 +518,18 @@ where
     });
 }
 
-async fn fetch<T: for<'a> Deserialize<'a>>(path: &str) -> LoadState<T> {
+/// A failure is cached, and some have no notice to retry from, such as a prefetch or a tooltip.
+fn retry_when_online(retry: Arc<dyn Fn()>) {
+    window_event_listener_untyped("online", move |_| retry());
+}
+
+async fn fetch<T: for<'a> Deserialize<'a>>(path: &str) -> Option<T> {
     // The second attempt replaces a bad response in the HTTP cache.
     for cache in [RequestCache::Default, RequestCache::Reload] {
         let text = browser::fetch_text(path, cache).await;
         if let Some(value) = text.and_then(|text| serde_json::from_str(&text).ok()) {
-            return LoadState::ready(value);
+            return Some(value);
         }
     }
-    LoadState::Failed(diagnose_failure().await.message().to_owned())
+    None
 }

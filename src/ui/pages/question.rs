@@ -57,12 +57,7 @@ pub fn QuestionPage() -> impl IntoView {
             </p>
         }
         .into_any(),
-        Some(LoadState::Failed(error)) => view! {
-            <p class="page" role="alert">
-                {error}
-            </p>
-        }
-        .into_any(),
+        Some(LoadState::Failed(error)) => error.page(),
         None => view! { <NotFoundPage /> }.into_any(),
     }
 }

@@ -10,13 +10,12 @@ use leptos::task::spawn_local;
 use crate::flashcards::FlashcardsPage;
 use crate::group::GroupPage;
 use crate::interview::InterviewPage;
-use crate::library::LoadState;
+use crate::library::{FailedLoad, LoadState};
 use crate::practice::{self, PlanPage, PracticePage};
 use crate::question_drill::QuestionDrillPage;
 use crate::question_list::QuestionListPage;
 use crate::your_data::YourDataPage;
 use hb_components::site::navigation::Navigation;
-use hb_components::site::release::diagnose_failure;
 use hb_components::site::study_store;
 use hb_study::Document;
 
@@ -140,27 +139,39 @@ impl StudyPages {
     }
 }
 
-/// Renders a page once its chunk has loaded. After a failure, opening the page again retries.
+/// Renders a page once its chunk has loaded.
 pub(crate) fn view(route: StudyRoute) -> impl IntoView {
     let pages = expect_context::<StudyPages>();
     let loaded = pages.loaded(route);
     let ready = |render: Renderer| LoadState::Ready(Arc::new(render));
     let state = RwSignal::new(loaded.map_or(LoadState::Loading, ready));
     if loaded.is_none() {
-        spawn_local(async move {
-            let result = match (pages.load.page)(route).await {
-                Some(render) => ready(render),
-                None => LoadState::Failed(diagnose_failure().await.message().to_owned()),
-            };
-            // The reader may have left the page by now.
-            state.try_set(result);
-        });
+        load_page(pages.load, route, state);
     }
 
     move || match state.get() {
         LoadState::Ready(render) => render(),
-        state => view! { <div class="page">{state.view(|_| ().into_any())}</div> }.into_any(),
+        LoadState::Failed(error) => error.page(),
+        state @ LoadState::Loading => {
+            view! { <div class="page">{state.view(|_| ().into_any())}</div> }.into_any()
+        }
     }
+}
+
+/// Loads a page's chunk into `state`.
+fn load_page(load: Loaders, route: StudyRoute, state: RwSignal<LoadState<Renderer>>) {
+    let retry = move || {
+        state.set(LoadState::Loading);
+        load_page(load, route, state);
+    };
+    spawn_local(async move {
+        let result = match (load.page)(route).await {
+            Some(render) => LoadState::Ready(Arc::new(render)),
+            None => LoadState::Failed(FailedLoad::diagnose(Arc::new(retry)).await),
+        };
+        // The reader may have left the page by now.
+        state.try_set(result);
+    });
 }
 
 /// Offers the next task on every page, once the reader has a plan or a course. Call it inside the

@@ -66,7 +66,7 @@ async fn poison_http_cache(session: &Session, server: &TestServer, fault: Fault)
         for entry in std::fs::read_dir(site::dist().join(dir)).unwrap() {
             let name = entry.unwrap().file_name().into_string().unwrap();
             let is_shared = dir.is_empty() && name.matches('-').count() == 1;
-            let topics = [lab::NAME, "workbench", &site::sample_chapter().card.slug];
+            let topics = [lab::NAME, "workbench", "labs-shared", &site::sample_chapter().card.slug];
             if is_shared || topics.iter().any(|topic| name.contains(topic)) {
                 files.push(format!("{dir}{name}"));
             }

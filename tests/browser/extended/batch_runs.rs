@@ -135,7 +135,7 @@ fn falls_back_to_main_thread_when_worker_fails() {
         lab.press("start-runs").await;
         lab.wait_until(
             "the worker fallback notice appears",
-            "/could not load the worker/.test(lab.querySelector('.batch-note').textContent)",
+            "/Couldn’t load the worker/.test(lab.querySelector('.batch-note').textContent)",
         )
         .await;
         wait_for_phase(&lab, "finished").await;

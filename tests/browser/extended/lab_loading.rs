@@ -117,27 +117,6 @@ fn run_link_loads_lab_and_opens_run() {
 }
 
 #[test]
-fn failed_bundle_load_can_be_retried() {
-    browser().allow_console_messages().run_test(|session| async move {
-        open_with_figures_offscreen(&session).await;
-        session.devtools("Network.enable", json!({})).await;
-        session.devtools("Network.setBlockedURLs", json!({ "urls": ["*labs-*"] })).await;
-        scroll_to_figure(&session).await;
-        session
-            .wait_until(
-                "the load error appears",
-                &format!("{LOAD_STATUS}.startsWith('The lab failed to load')"),
-            )
-            .await;
-
-        session.devtools("Network.setBlockedURLs", json!({ "urls": [] })).await;
-        session.click(".lab-load-status button").await;
-        session.wait_until("the lab is interactive", READY).await;
-        session.expect("the load status is cleared", &format!("{LOAD_STATUS} === ''")).await;
-    });
-}
-
-#[test]
 fn stale_release_offers_reload_and_restores_scroll() {
     let server = TestServer::new("/");
     browser().with_base_url(server.url).allow_console_messages().run_test(|session| async move {
@@ -175,7 +154,7 @@ fn failed_wasm_load_can_be_retried() {
         session
             .wait_until(
                 "the load error appears",
-                &format!("{LOAD_STATUS}.startsWith('The lab failed to load')"),
+                &format!("{LOAD_STATUS}.startsWith('Couldn’t load the lab')"),
             )
             .await;
 
@@ -192,7 +171,7 @@ fn assert_tampering_rejected(tamper: &'static str) {
         open_with_figures_offscreen(&session).await;
         session.execute(tamper).await;
         scroll_to_figure(&session).await;
-        let has_status = format!("{LOAD_STATUS}.startsWith('The lab failed to load')");
+        let has_status = format!("{LOAD_STATUS}.startsWith('Couldn’t load the lab')");
         session.wait_until("the load error appears", &has_status).await;
         session.expect("the lab did not start", &format!("!({READY})")).await;
     });
@@ -277,7 +256,7 @@ fn inline_figure_does_not_fetch_workbench() {
 }
 
 #[test]
-fn failed_lab_chunk_load_can_be_retried() {
+fn a_lab_that_loads_before_the_page_can_be_retried() {
     browser().allow_console_messages().run_test(|session| async move {
         session.devtools("Network.enable", json!({})).await;
         let block = async |urls: &[&str]| {
@@ -286,7 +265,7 @@ fn failed_lab_chunk_load_can_be_retried() {
 
         block(&["*labs-quorum-*"]).await;
         session.goto(&session.url("/lab/quorum/")).await;
-        let has_status = format!("{LOAD_STATUS}.startsWith('The lab failed to load')");
+        let has_status = format!("{LOAD_STATUS}.startsWith('Couldn’t load the lab')");
         session.wait_until("the load error appears", &has_status).await;
 
         block(&[]).await;
@@ -373,7 +352,7 @@ fn study_pages_load_on_first_use_and_retry_after_a_failure() {
 
         block(&["*page-review-*", "*page-practice-*"]).await;
         session.goto(&session.url("/review/")).await;
-        session.wait_for_text(".unsupported[role=alert]", "didn’t load").await;
+        session.wait_for_text(".unsupported[role=alert]", "didn’t download").await;
         session.open("/").await;
         session.click(".home-actions [href='practice/']").await;
         session.wait_for_text("main .page [role=alert]", "didn’t download").await;

@@ -25,6 +25,7 @@ mod lab_player;
 mod lab_shell;
 mod lab_tasks;
 mod lazy_layout;
+mod load_failures;
 mod mangled_links;
 mod model_check;
 mod not_found;

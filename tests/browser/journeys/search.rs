@@ -366,7 +366,7 @@ fn failed_data_load_can_be_retried() {
         session.devtools("Page.setBypassCSP", params).await;
         session.open("/").await;
         search_for(&session, "quorum").await;
-        wait_for_status(&session, "Couldn’t load search.").await;
+        session.wait_for_text(".search-status [role=alert]", "Couldn’t load search.").await;
         session.click(".search-status button").await;
         session.expect("focus returns to the field", FIELD_HAS_FOCUS).await;
         wait_for_results(&session).await;
@@ -382,7 +382,7 @@ fn reports_load_failure() {
         |session| async move {
             session.open("/").await;
             search_for(&session, "quorum").await;
-            wait_for_status(&session, "Couldn’t load search.").await;
+            session.wait_for_text(".search-status [role=alert]", "Couldn’t load search.").await;
             session
                 .expect(
                     "a retry button is shown",

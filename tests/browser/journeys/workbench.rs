@@ -133,7 +133,7 @@ fn an_editor_loads_when_its_view_opens_and_can_be_retried() {
 
         block(&["*labs-key-counts-*"]).await;
         session.set("[data-set=view]", "schemes").await;
-        let has_reason = "/^This view failed to load[.] .+[.]/
+        let has_reason = "/^Couldn’t load this view[.] .+[.]/
             .test(document.querySelector('.lab-view-status')?.textContent)";
         session.wait_until("the view says why it failed", has_reason).await;
 

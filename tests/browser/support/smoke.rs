@@ -17,7 +17,7 @@ pub async fn use_every_bundle(session: &Session) {
     lab.wait_until("the batch finishes", "lab.querySelector('[data-phase=finished]')").await;
     lab.expect(
         "the batch ran in the worker",
-        "!lab.textContent.includes('could not load the worker')",
+        "!lab.textContent.includes('Couldn’t load the worker')",
     )
     .await;
 

@@ -129,14 +129,20 @@ async function onStartupError(error, bundle) {
   const [page] = await Promise.all([location.href, "sw.js"].map(refresh));
   const visit = performance.getEntriesByType("navigation")[0];
   if (page && !page.includes(bundle) && visit && visit.type !== "reload") return location.reload();
-  const textContent =
-    "The interactive parts of this page didn’t load. Check your connection and reload the page.";
-  document.body.prepend(
-    Object.assign(document.createElement("p"), {
-      className: "unsupported",
-      role: "alert",
-      textContent,
-    }),
-  );
+
+  // This mirrors the notice in release.rs, which is in the bundle that failed.
+  const live = await fetch(location.href, { cache: "no-store" }).catch(() => {});
+  const reason = live?.ok ? "$FILE_MESSAGE" : "$NETWORK_MESSAGE";
+  const notice = Object.assign(document.createElement("p"), {
+    className: "unsupported",
+    role: "alert",
+  });
+  const button = Object.assign(document.createElement("button"), {
+    type: "button",
+    textContent: "Reload page",
+    onclick: () => location.reload(),
+  });
+  notice.append(`Couldn’t load the interactive parts of this page. ${reason} `, button);
+  document.body.prepend(notice);
   throw error;
 }

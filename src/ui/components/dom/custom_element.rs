@@ -10,6 +10,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 
 use super::browser;
+use crate::site::release::{LoadFailure, diagnose_failure};
 
 /// How far an element's script has loaded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,7 +20,7 @@ pub enum Status {
     /// The element can be used.
     Defined,
     /// The script couldn't be loaded. Another call to [`load`] tries again.
-    Failed,
+    Failed(LoadFailure),
 }
 
 /// Returns the name of the `<meta>` tag with the hash of an element's script.
@@ -31,7 +32,7 @@ pub fn hash_meta(element: &str) -> String {
 /// Loads an element's script, unless an earlier page did, and reports to `status`. Browser only.
 pub fn load(element: &str, status: RwSignal<Status>) {
     let Some(defined) = add_script(element, status).and_then(|()| when_defined(element)) else {
-        status.set(Status::Failed);
+        status.set(Status::Failed(LoadFailure::NotBuilt));
         return;
     };
 
@@ -61,7 +62,9 @@ fn add_script(element: &str, status: RwSignal<Status>) -> Option<()> {
 
     let on_error = move |_: &web_sys::Event| {
         browser::query_all(&selector).iter().for_each(web_sys::Element::remove);
-        status.try_set(Status::Failed);
+        leptos::task::spawn_local(async move {
+            status.try_set(Status::Failed(diagnose_failure().await));
+        });
     };
     EventListener::once(&script, "error", on_error).forget();
     Some(())

@@ -61,6 +61,13 @@ pub fn read_session(key: &str) -> Option<String> {
     WebStorage::Session.read(key)
 }
 
+/// Reads from session storage, and removes the key.
+pub fn take_session(key: &str) -> Option<String> {
+    let text = read_session(key);
+    WebStorage::Session.remove(key);
+    text
+}
+
 /// Writes to session storage. Empty text removes the key.
 pub fn write_session(key: &str, text: &str) {
     if text.is_empty() {

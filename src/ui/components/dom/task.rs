@@ -2,10 +2,13 @@
 
 use hb_sim::batch::task::Message;
 use leptos::prelude::*;
+use leptos::task::spawn_local;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use super::browser;
 use super::worker_handle::{WORKER_META, WorkerHandle};
+use crate::site::release::{LoadFailure, diagnose_failure};
 
 /// What a [`Task`] is doing.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -14,7 +17,9 @@ pub enum TaskState {
     Idle,
     /// This fraction of it is done, from 0 to 1.
     Running(f64),
-    /// Its input or output was invalid, or its worker failed to load or crashed.
+    /// Its worker failed to load. The call is kept for [`Task::retry`].
+    NotLoaded(LoadFailure),
+    /// Its input or output was invalid, or its worker crashed.
     Failed,
 }
 
@@ -26,6 +31,8 @@ pub struct Task<O: 'static> {
     script: &'static str,
     name: &'static str,
     worker: StoredValue<Option<WorkerHandle>, LocalStorage>,
+    /// Whether the worker has loaded, after which an error is a crash.
+    has_loaded: StoredValue<bool>,
     call: StoredValue<Option<Call<O>>, LocalStorage>,
 }
 
@@ -58,6 +65,7 @@ impl<O: DeserializeOwned> Task<O> {
             script,
             name,
             worker: StoredValue::new_local(None),
+            has_loaded: StoredValue::new(false),
             call: StoredValue::new_local(None),
         }
     }
@@ -71,6 +79,26 @@ impl<O: DeserializeOwned> Task<O> {
         };
 
         self.call.set_value(Some(Call { input, on_done: Box::new(on_done) }));
+        self.run();
+    }
+
+    /// Repeats the call whose worker failed to load, if there is one.
+    pub fn retry(self) {
+        if self.is_waiting_for_retry() {
+            self.run();
+        }
+    }
+
+    fn is_waiting_for_retry(self) -> bool {
+        self.call.try_with_value(Option::is_some) == Some(true)
+            && self.worker.with_value(Option::is_none)
+    }
+
+    fn run(self) {
+        if browser::meta(self.script).is_none() {
+            self.state.set(TaskState::NotLoaded(LoadFailure::NotBuilt));
+            return;
+        }
         self.state.set(TaskState::Running(0.0));
 
         if self.worker.with_value(Option::is_some) {
@@ -79,8 +107,9 @@ impl<O: DeserializeOwned> Task<O> {
         }
 
         // A new worker gets the input once it reports that it is ready.
+        self.has_loaded.set_value(false);
         let receive = move |text: &str| self.receive(text);
-        match WorkerHandle::spawn(self.script, self.name, receive, move || self.fail()) {
+        match WorkerHandle::spawn(self.script, self.name, receive, move || self.on_error()) {
             None => self.fail(),
             worker => self.worker.set_value(worker),
         }
@@ -105,6 +134,14 @@ impl<O: DeserializeOwned> Task<O> {
         matches!(self.state.get(), TaskState::Running(_))
     }
 
+    /// Returns why the worker failed to load, if it did.
+    pub fn load_failure(self) -> Option<LoadFailure> {
+        match self.state.get() {
+            TaskState::NotLoaded(failure) => Some(failure),
+            _ => None,
+        }
+    }
+
     fn send_input(self) {
         if let (Some(worker), Some(call)) = (&*self.worker.read_value(), &*self.call.read_value()) {
             worker.send(&call.input);
@@ -113,7 +150,10 @@ impl<O: DeserializeOwned> Task<O> {
 
     fn receive(self, text: &str) {
         match serde_json::from_str(text) {
-            Ok(Message::Ready) => self.send_input(),
+            Ok(Message::Ready) => {
+                self.has_loaded.set_value(true);
+                self.send_input();
+            }
             Ok(Message::Progress(done)) => self.state.set(TaskState::Running(done)),
             Ok(Message::Done(output)) => {
                 if let Some(call) = self.finish(TaskState::Idle) {
@@ -122,6 +162,22 @@ impl<O: DeserializeOwned> Task<O> {
             }
             Ok(Message::Failed) | Err(_) => self.fail(),
         }
+    }
+
+    fn on_error(self) {
+        if self.has_loaded.try_get_value() != Some(false) {
+            self.fail();
+            return;
+        }
+
+        self.worker.set_value(None);
+        spawn_local(async move {
+            let failure = diagnose_failure().await;
+            // The call may have been canceled or replaced in the meantime.
+            if self.is_waiting_for_retry() {
+                self.state.set(TaskState::NotLoaded(failure));
+            }
+        });
     }
 
     fn fail(self) {

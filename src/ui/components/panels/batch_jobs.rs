@@ -6,19 +6,17 @@
 use std::time::Duration;
 
 use leptos::prelude::*;
+use leptos::task::spawn_local;
 
 use crate::dom::browser;
 use crate::dom::worker_handle::{WORKER_META, WorkerHandle};
 use crate::reactive::shared::Shared;
+use crate::site::release::{LoadFailure, diagnose_failure};
 use hb_sim::Lab;
 use hb_sim::batch::{BatchResults, Job, JobKind, JobRunner, Report, Request};
 
 /// The length of a main-thread time slice, in milliseconds. Several fit in a frame.
 const MAIN_THREAD_SLICE_MS: f64 = 4.0;
-
-/// The notice shown when runs fall back to the main thread.
-const NO_WORKER_NOTICE: &str = "Your browser could not load the worker for batch runs, so they’re \
-    running on the main thread, which is slower. Reloading the page may help.";
 
 /// The reason given when the worker crashes during a job.
 const WORKER_CRASH_MESSAGE: &str = "The batch stopped because of an internal error. \
@@ -51,8 +49,8 @@ pub struct Jobs {
     pub progress: RwSignal<Option<(u64, u64)>>,
     /// The results so far. Holds the previous job's results until the first new ones arrive.
     pub results: RwSignal<Option<Shared<BatchResults>>>,
-    /// A warning about how the job is being executed.
-    pub notice: RwSignal<Option<&'static str>>,
+    /// Why the worker didn't load, while runs use the main thread.
+    load_failure: RwSignal<Option<LoadFailure>>,
     state: StoredValue<JobState, LocalStorage>,
 }
 
@@ -99,7 +97,7 @@ impl Jobs {
             phase: RwSignal::new(JobPhase::Idle),
             progress: RwSignal::new(None),
             results: RwSignal::new(None),
-            notice: RwSignal::new(None),
+            load_failure: RwSignal::new(None),
             state: StoredValue::new_local(JobState::default()),
         }
     }
@@ -128,6 +126,24 @@ impl Jobs {
     /// Cancels the running job because another is about to replace it.
     pub fn cancel_for_restart(&self) {
         self.abort(JobPhase::Restarting);
+    }
+
+    /// Renders the notice for a worker that failed to load, if it did.
+    pub fn load_notice(self) -> Option<AnyView> {
+        let failure = self.load_failure.get()?;
+        Some(failure.notice("the worker, so runs are slower", move || self.retry_worker()))
+    }
+
+    /// Leaves the main thread, and restarts any running job in a new worker.
+    fn retry_worker(&self) {
+        self.load_failure.set(None);
+        let job = self.state.try_update_value(|state| {
+            state.backend = Backend::Uninitialized;
+            state.current.clone()
+        });
+        if let Some(job) = job.flatten() {
+            self.send(Request::Start(job));
+        }
     }
 
     fn abort(&self, phase: JobPhase) {
@@ -181,7 +197,11 @@ impl Jobs {
     }
 
     fn fall_back_to_main_thread(&self) -> Backend {
-        self.notice.set(Some(NO_WORKER_NOTICE));
+        let failure = self.load_failure;
+        spawn_local(async move {
+            failure.try_set(Some(diagnose_failure().await));
+        });
+
         let runner = JobRunner::new(&[self.lab], MAIN_THREAD_SLICE_MS);
         Backend::MainThread { runner, is_scheduled: false }
     }

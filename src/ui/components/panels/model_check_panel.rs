@@ -302,7 +302,7 @@ fn SearchStatus(check: ModelCheck) -> impl IntoView {
             {play_button}
         </div>
         <p class="batch-note" role="status">
-            {move || check.jobs.notice.get()}
+            {move || check.jobs.load_notice()}
         </p>
     }
 }

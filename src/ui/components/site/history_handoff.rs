@@ -2,7 +2,7 @@
 //! for a link, so it goes through session storage.
 
 use super::run_url::{FRAGMENT_PREFIX, lab_url};
-use crate::dom::storage::{read_session, write_session};
+use crate::dom::storage::{take_session, write_session};
 
 const KEY: &str = "history-to-check";
 const CHECKER: &str = "consistency-checker";
@@ -21,8 +21,7 @@ pub fn put(name: &str, edn: &str) {
 
 /// Removes and returns the name and text of the waiting history, if there is one.
 pub fn take() -> Option<(String, String)> {
-    let stored = read_session(KEY)?;
-    write_session(KEY, "");
+    let stored = take_session(KEY)?;
     let (name, edn) = stored.split_once('\n')?;
     Some((name.to_owned(), edn.to_owned()))
 }

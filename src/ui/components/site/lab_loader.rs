@@ -158,15 +158,6 @@ impl LabsBundle {
         }
     }
 
-    /// Recovers from a failed load by reloading the page if there is a new release, and by retrying
-    /// otherwise.
-    pub fn recover(self) {
-        match self.0.get_untracked() {
-            BundleState::Failed(LoadFailure::NewRelease) => browser::reload(),
-            _ => self.request(),
-        }
-    }
-
     /// Diagnoses the failure and records it in the state.
     fn fail(self) {
         spawn_local(async move { self.0.set(BundleState::Failed(diagnose_failure().await)) });
@@ -263,7 +254,7 @@ fn open_when_ready(mount: web_sys::Element, bundle: LabsBundle, is_near: RwSigna
             BundleState::NotRequested => {}
             BundleState::Loading => load_status::show_loading(&mount),
             BundleState::Failed(failure) => {
-                load_status::show_failure(&mount, failure, move || bundle.recover());
+                load_status::show_failure(&mount, failure, move || bundle.request());
             }
             BundleState::Ready => {
                 dispatch(events::OPEN, &mount);

@@ -3,8 +3,6 @@
 //! The bootstrap script fills it in first. The page updates it until the labs bundle is running,
 //! and that bundle then takes over until the lab is ready.
 
-use gloo_events::EventListener;
-use leptos::prelude::*;
 use web_sys::Element;
 
 use super::release::LoadFailure;
@@ -23,22 +21,10 @@ pub fn clear(mount: &Element) {
 }
 
 /// Shows why loading failed, with a recovery button.
-pub fn show_failure(mount: &Element, failure: LoadFailure, recover: impl FnOnce() + 'static) {
-    set_status(mount, &format!("The lab failed to load. {} ", failure.message()));
-    let _ = append_button(mount, failure.button_label(), recover);
-}
-
-/// Adds a button that works once to the status line. Returns `None` if it couldn't be added.
-fn append_button(mount: &Element, label: &str, on_click: impl FnOnce() + 'static) -> Option<()> {
-    let line = status_element(mount)?;
-
-    let button = document().create_element("button").ok()?;
-    button.set_attribute("type", "button").ok()?;
-    button.set_text_content(Some(label));
-    EventListener::once(&button, "click", |_| on_click()).forget();
-
-    line.append_child(&button).ok()?;
-    Some(())
+pub fn show_failure(mount: &Element, failure: LoadFailure, retry: impl Fn() + 'static) {
+    if let Some(line) = status_element(mount) {
+        failure.show_in(&line, "the lab", Box::new(retry));
+    }
 }
 
 fn set_status(mount: &Element, text: &str) {

@@ -1,16 +1,21 @@
-//! Detects new releases of the site and diagnoses failed downloads.
+//! Detects new releases of the site and explains failed downloads.
 //!
 //! A page loads more files as it is read: labs, the search index, the next chapter. File names
 //! depend on content, so a page opened before a new release requests files that no longer exist.
 //! Retrying cannot fix that, but reloading the page does.
 
-use leptos::prelude::{document, window};
-use web_sys::{Document, DomParser, RequestCache, SupportedType};
+use leptos::ev::Custom;
+use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+use web_sys::{Document, DomParser, Element, Event, RequestCache, SupportedType};
 
 use crate::dom::browser;
 
 /// The ID of the element that holds the page's data, which lists the data files for the whole book.
 pub const PAGE_DATA_ID: &str = "page-data";
+
+/// Sent to the window before a notice reloads the page, so that both bundles hear it.
+const RELOAD_EVENT: &str = "before-reload";
 
 /// The reason a file failed to load.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,6 +26,8 @@ pub enum LoadFailure {
     NewRelease,
     /// The site is reachable and the release is unchanged. Only this file failed.
     FileUnavailable,
+    /// The site was built without npm, so it doesn't have the file.
+    NotBuilt,
 }
 
 impl LoadFailure {
@@ -39,17 +46,52 @@ impl LoadFailure {
             Self::FileUnavailable => {
                 "The site is reachable, but this file didn’t download completely."
             }
+            Self::NotBuilt => "This site was built without npm. Install npm and build it again.",
         }
     }
 
-    /// Returns the label of the recovery button.
-    #[must_use]
-    pub fn button_label(self) -> &'static str {
-        match self {
-            Self::NewRelease => "Reload page",
-            Self::Network | Self::FileUnavailable => "Try again",
-        }
+    /// Renders the notice for a `part` that failed to load, such as "the lab". Its button reloads
+    /// the page if only another build can help, and otherwise calls `retry`.
+    pub fn notice(self, part: &str, retry: impl Fn() + 'static) -> AnyView {
+        self.render(part, Box::new(retry))
     }
+
+    /// Replaces the contents of an element in static HTML with the [notice](Self::notice).
+    pub fn show_in(self, parent: &Element, part: &str, retry: Box<dyn Fn()>) {
+        let notice = self.render(part, retry);
+        parent.set_text_content(None);
+        mount_to(parent.clone().unchecked_into(), move || notice).forget();
+    }
+
+    /// This isn't generic, so that each bundle has one copy of the view.
+    fn render(self, part: &str, retry: Box<dyn Fn()>) -> AnyView {
+        let is_outdated = matches!(self, Self::NewRelease | Self::NotBuilt);
+        let label = if is_outdated { "Reload page" } else { "Try again" };
+        let recover = move |_| if is_outdated { reload() } else { retry() };
+
+        view! {
+            <span class="load-failure" role="alert">
+                {format!("Couldn’t load {part}. {} ", self.message())}
+                <button type="button" on:click=recover>
+                    {label}
+                </button>
+            </span>
+        }
+        .into_any()
+    }
+}
+
+/// Calls `save` before a notice reloads the page, for work that is only in memory. Call it from an
+/// effect.
+pub fn before_reload(save: impl Fn() + 'static) {
+    browser::on_window(Custom::<Event>::new(RELOAD_EVENT), move |_| save());
+}
+
+fn reload() {
+    if let Ok(event) = Event::new(RELOAD_EVENT) {
+        let _ = window().dispatch_event(&event);
+    }
+    browser::reload();
 }
 
 /// Determines why a download failed by fetching the current page again.
@@ -98,11 +140,10 @@ pub fn is_current_release(page: &Document) -> bool {
 
 /// Lists what identifies a page's release: the files in its `<meta>` tags, then its data files.
 fn asset_names(page: &Document) -> Vec<Option<String>> {
-    let bundles = ["app", "labs", "worker", "search"].into_iter().map(|name| {
-        let meta = page.query_selector(&format!("meta[name={name}]"));
-        meta.ok().flatten()?.get_attribute("content")
-    });
-    bundles.chain([table_of_contents(page)]).collect()
+    let tags =
+        page.document_element().map(|root| browser::query_all_in(&root, "meta[content$='.js']"));
+    let scripts = tags.iter().flatten().map(|tag| tag.get_attribute("content"));
+    scripts.chain([table_of_contents(page)]).collect()
 }
 
 /// Returns the part of the page data that is the same on every page. After client-side navigation,

@@ -8,7 +8,7 @@ use hb_service_sim::{Design, Experiment};
 use leptos::prelude::*;
 
 use super::Results;
-use super::run::{Attempt, Outcome, WORKER_FAILED, Worker};
+use super::run::{Attempt, Outcome, SIMULATOR, WORKER_CRASHED, Worker};
 use super::widgets::{button, live, mark, progress, tone};
 use crate::state::Tab;
 
@@ -106,7 +106,8 @@ impl Comparison {
         let task = self.worker.task;
         let state = Memo::new(move |_| match task.state.get() {
             TaskState::Running(_) => Some(("Testing each design…", "Cancel")),
-            TaskState::Failed => Some((WORKER_FAILED, "Try again")),
+            TaskState::Failed => Some((WORKER_CRASHED, "Try again")),
+            TaskState::NotLoaded(_) => None,
             TaskState::Idle => {
                 self.is_canceled.get().then_some(("Testing was canceled.", "Resume"))
             }
@@ -126,7 +127,9 @@ impl Comparison {
                 </div>
             })
         });
-        vec![live(move || self.table()), status].into_any()
+        let notice =
+            live(move || Some(task.load_failure()?.notice(SIMULATOR, move || task.retry())));
+        vec![live(move || self.table()), status, notice].into_any()
     }
 
     /// Renders a column for each design. A requirement's label has a row of its own, which leaves a

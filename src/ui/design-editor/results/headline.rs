@@ -6,7 +6,7 @@ use hb_design::Status;
 use leptos::prelude::*;
 
 use super::Results;
-use super::run::WORKER_FAILED;
+use super::run::{SIMULATOR, WORKER_CRASHED};
 use super::widgets::{live, primary_button, progress, tone};
 
 /// Renders one button that runs, cancels, and leaves a preview, so it never loses the focus.
@@ -38,7 +38,12 @@ pub fn view(results: Results) -> AnyView {
         let (text, status) = headline.get();
         html! { <p role="status" data-tone={status.map(tone)}>{text}</p> }
     });
-    html! { <div class="result-headline">{sentence}{progress(results.worker)}</div> }.into_any()
+    let notice = live(move || {
+        let failure = results.worker.task.load_failure()?;
+        Some(failure.notice(SIMULATOR, move || results.start()))
+    });
+    html! { <div class="result-headline">{sentence}{notice}{progress(results.worker)}</div> }
+        .into_any()
 }
 
 /// Returns the sentence and, if it reports a result, whether that is a pass or a failure.
@@ -51,7 +56,8 @@ fn headline(results: Results) -> (String, Option<Status>) {
     let outcome = attempt.as_ref().map(|attempt| &attempt.outcome);
     let (text, status) = match (results.worker.task.state.get(), outcome) {
         (TaskState::Running(_), _) => ("Sending traffic through your design…", None),
-        (TaskState::Failed, _) => (WORKER_FAILED, Some(Status::Failed)),
+        (TaskState::NotLoaded(_), _) => ("", None),
+        (TaskState::Failed, _) => (WORKER_CRASHED, Some(Status::Failed)),
         (_, None) => ("Run this design to see what breaks.", None),
         _ if results.is_stale.get() => ("You’ve made changes. Run it again.", None),
         (_, Some(Ok(run))) => {

@@ -10,8 +10,10 @@ use leptos::prelude::*;
 
 use crate::state::Editor;
 
-/// What to say if the worker fails to load or crashes.
-pub const WORKER_FAILED: &str = "The simulator couldn’t run. Check your connection and try again.";
+/// What a notice calls the worker if it fails to load.
+pub const SIMULATOR: &str = "the simulator";
+/// What to say if the worker crashes.
+pub const WORKER_CRASHED: &str = "The simulator crashed. Try again, or simplify the design.";
 
 /// A run, or the reason that the design was rejected.
 pub type Outcome = Result<Shared<GradedRun>, String>;

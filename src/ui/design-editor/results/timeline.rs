@@ -13,7 +13,7 @@ use hb_sim::Micros;
 use leptos::prelude::*;
 
 use super::Results;
-use super::run::{GradedRun, WORKER_FAILED, Worker};
+use super::run::{GradedRun, SIMULATOR, WORKER_CRASHED, Worker};
 use super::widgets::{self, button, live, progress};
 use crate::playhead::{Playhead, SMOOTHING};
 use crate::state::{Overlay, Tab};
@@ -209,7 +209,10 @@ impl Timeline {
             let traces = self.traces.get();
             match (state, traces.as_deref(), self.run.get()) {
                 (TaskState::Running(_), ..) => progress(self.tracer),
-                (TaskState::Failed, ..) => WORKER_FAILED.into_any(),
+                (TaskState::NotLoaded(failure), ..) => {
+                    failure.notice(SIMULATOR, move || self.tracer.task.retry())
+                }
+                (TaskState::Failed, ..) => WORKER_CRASHED.into_any(),
                 (_, Some([trace]), Some(run)) => {
                     waterfall::waterfall(trace, &run.recording, format::numbered_instance)
                 }

@@ -92,7 +92,7 @@ pub fn progress(worker: Worker) -> AnyView {
         TaskState::Running(done) => {
             Some(html! { <progress aria-label="Simulation progress" value=done /> })
         }
-        TaskState::Idle | TaskState::Failed => None,
+        TaskState::Idle | TaskState::NotLoaded(_) | TaskState::Failed => None,
     })
 }
 

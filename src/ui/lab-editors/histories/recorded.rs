@@ -11,15 +11,14 @@ use hb_components::draw::scale::ratio;
 use hb_components::hydrate::control_group::ControlGroup;
 use hb_components::layout::figure::FullLabOnly;
 use hb_components::player::playback::Playback;
-use hb_components::site::history_handoff;
+use hb_components::site::{history_handoff, release};
 use hb_components::widgets::data_table::DataTable;
 use hb_labs::consistency_checker::import::{self, Report, Request, Row, Verdict};
 use hb_labs::consistency_checker::{Model, RECORDED, TIMELINE, params};
 use hb_theory::histories::parse::MAX_BYTES;
 
 /// The error shown when the worker stops without a result.
-const WORKER_FAILED: &str = "The checker couldn’t load or ran out of memory. Check your \
-    connection, or try a shorter history.";
+const WORKER_CRASHED: &str = "The checker crashed or ran out of memory. Try a shorter history.";
 
 /// A history and its report.
 struct Checked {
@@ -66,9 +65,10 @@ impl Importer {
 
     /// Checks the history that another lab sent, if any. In those, `nil` means an empty register.
     pub fn open_handoff(self) {
-        if let Some((name, text)) = history_handoff::take() {
-            self.check(name, Request { text, checks_nil_reads: true, starts_at_zero: false });
-        }
+        let Some((name, text)) = history_handoff::take() else { return };
+        let request = Request { text: text.clone(), checks_nil_reads: true, starts_at_zero: false };
+        self.check(name.clone(), request);
+        release::before_reload(move || history_handoff::put(&name, &text));
     }
 
     async fn open(self, file: web_sys::File) {
@@ -172,10 +172,10 @@ pub fn OpenHistory(importer: Importer) -> impl IntoView {
         TaskState::Running(done) => {
             Some(view! { <progress aria-label="Checking the history" value=done.to_string() /> })
         }
-        TaskState::Idle | TaskState::Failed => None,
+        TaskState::Idle | TaskState::NotLoaded(_) | TaskState::Failed => None,
     };
     let error = move || match task.state.get() {
-        TaskState::Failed => Some(WORKER_FAILED.to_owned()),
+        TaskState::Failed => Some(WORKER_CRASHED.to_owned()),
         _ => importer.error.get(),
     };
     let alert = move || {
@@ -200,6 +200,7 @@ pub fn OpenHistory(importer: Importer) -> impl IntoView {
             </button>
         </ControlGroup>
         {alert}
+        {move || Some(task.load_failure()?.notice("the checker", move || task.retry()))}
     }
 }
 

@@ -74,7 +74,7 @@ pub fn FlashcardsPage() -> impl IntoView {
         None => view! { <EmptyState session /> }.into_any(),
         Some(LoadState::Ready(cards)) => view! { <Flashcards cards session /> }.into_any(),
         Some(LoadState::Loading) => view! { <p class="muted">"Loading cards…"</p> }.into_any(),
-        Some(LoadState::Failed(error)) => view! { <p role="alert">{error}</p> }.into_any(),
+        Some(LoadState::Failed(error)) => error.notice("the cards"),
     };
 
     view! {

@@ -66,9 +66,18 @@ pub fn RunCard(
     });
 
     let has_result = Memo::new(move |_| matches!(engine.get(), Some(Ok(_))));
+    let bundle = expect_context::<LabsBundle>();
+    let retry = move || {
+        engine.set(None);
+        bundle.request();
+        guess.notify();
+    };
     let verdict = move || {
         let guess = guess.get()?;
-        Some(interactive::verdict_text(guess, engine.get()))
+        Some(match engine.get().transpose() {
+            Ok(answer) => interactive::verdict_text(guess, answer).into_any(),
+            Err(failure) => failure.notice("the simulator", retry),
+        })
     };
     let feedback =
         move || card.with_value(|card| explain_mistake(card, guess.get()?, engine.get()));
@@ -159,7 +168,7 @@ fn RunFigure(lab: String, params: String, visualization: String) -> impl IntoVie
     view! { <div class="lab-frame inline-lab-frame" node_ref=element inner_html=html></div> }
 }
 
-/// Queries the simulator once the reader answers. After a failure, answering again retries.
+/// Queries the simulator once the reader answers. After a failure, notifying `guess` retries.
 fn query_engine(
     body: NodeRef<Div>,
     guess: RwSignal<Option<usize>>,

@@ -192,7 +192,7 @@ fn QuestionPicker(meeting: RwSignal<Meeting>) -> impl IntoView {
             matching.map(|card| question_checkbox(card, meeting)).collect_view().into_any()
         }
         Some(LoadState::Loading) => view! { <p class="muted">"Loading questions…"</p> }.into_any(),
-        Some(LoadState::Failed(error)) => view! { <p role="alert">{error}</p> }.into_any(),
+        Some(LoadState::Failed(error)) => error.notice("the questions"),
     };
 
     view! {

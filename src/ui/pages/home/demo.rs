@@ -28,10 +28,9 @@ pub fn Demo() -> impl IntoView {
     let library = expect_context::<Library>();
     let contents = library.contents.clone();
     let selected = RwSignal::new(0);
-    let figure = selected_figure(library.clone(), selected);
+    let figure = selected_figure(library, selected);
 
     let select = Callback::new(move |index| {
-        library.retry_home_figure(index);
         // Setting the same value again would restart the first figure.
         if selected.get_untracked() != index {
             selected.set(index);

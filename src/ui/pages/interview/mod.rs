@@ -159,19 +159,15 @@ fn load(settings: Settings, render: fn(Mock) -> AnyView) -> AnyView {
 
     let loaded = Memo::new(move |_| match library.curriculum() {
         LoadState::Ready(curriculum) => {
-            let problem = curriculum.problems.iter().find(|problem| problem.slug == slug).cloned();
-            let content = match &problem {
-                Some(problem) => library.interview(&problem.data),
-                None => LoadState::Failed("This problem has no mock interview.".to_owned()),
-            };
-            (content, problem)
+            let problem = curriculum.problems.iter().find(|problem| problem.slug == slug)?;
+            Some((library.interview(&problem.data), Some(problem.clone())))
         }
-        LoadState::Loading => (LoadState::Loading, None),
-        LoadState::Failed(error) => (LoadState::Failed(error), None),
+        LoadState::Loading => Some((LoadState::Loading, None)),
+        LoadState::Failed(error) => Some((LoadState::Failed(error), None)),
     });
 
     let view = move || match loaded.get() {
-        (LoadState::Ready(content), Some(problem)) => untrack(|| {
+        Some((LoadState::Ready(content), Some(problem))) => untrack(|| {
             render(Mock {
                 problem: StoredValue::new(problem),
                 content: StoredValue::new(content),
@@ -179,7 +175,13 @@ fn load(settings: Settings, render: fn(Mock) -> AnyView) -> AnyView {
                 minutes,
             })
         }),
-        (state, _) => {
+        None => view! {
+            <div class="page practice">
+                <p role="alert">"This problem has no mock interview."</p>
+            </div>
+        }
+        .into_any(),
+        Some((state, _)) => {
             view! { <div class="page practice">{state.view(|_| ().into_any())}</div> }.into_any()
         }
     };

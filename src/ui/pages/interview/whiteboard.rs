@@ -94,24 +94,13 @@ impl Whiteboard {
     }
 
     fn script_status(self) -> Option<AnyView> {
-        let retry = move |_| custom_element::load(WHITEBOARD_ELEMENT, self.script);
+        let retry = move || custom_element::load(WHITEBOARD_ELEMENT, self.script);
         match self.script.get() {
             Status::Defined => None,
             Status::Loading => {
                 Some(view! { <p class="design-notice">"Loading the whiteboard…"</p> }.into_any())
             }
-            Status::Failed => Some(
-                view! {
-                    <p class="design-notice" role="alert">
-                        "The whiteboard didn’t load. Check your connection. Your saved work is \
-                         safe."
-                        <button type="button" on:click=retry>
-                            "Try again"
-                        </button>
-                    </p>
-                }
-                .into_any(),
-            ),
+            Status::Failed(failure) => Some(failure.notice("the whiteboard", retry)),
         }
     }
 }

@@ -78,9 +78,8 @@ fn row(card: QuestionCard, open: OpenAnswers) -> AnyView {
 
     let is_open = Memo::new(move |_| open.read().contains(&card.read_value().id));
     let on_toggle = move |event| {
-        let QuestionCard { id, chapter, .. } = card.get_value();
+        let id = card.read_value().id.clone();
         if browser::is_open(&event) {
-            library.read_value().retry_answers(&chapter);
             open.write().insert(id);
         } else {
             open.write().remove(&id);

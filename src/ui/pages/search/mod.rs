@@ -22,7 +22,6 @@ use self::state::{SearchPhase, SearchResults, SearchState};
 use super::library::Library;
 use hb_components::dom::{browser, shortcuts, storage};
 use hb_components::player::shortcuts::DISABLE_CHAR_SHORTCUTS_KEY;
-use hb_components::site::release::LoadFailure;
 use hb_components::site::study_store;
 
 /// The search worker's name, used in file names and in the page head.
@@ -267,7 +266,7 @@ fn SearchPanel(
 #[component]
 fn SearchStatus(state: SearchState, input: NodeRef<Input>) -> impl IntoView {
     let message = move || match state.phase.get() {
-        SearchPhase::Failed(error) => format!("Couldn’t load search. {}", error.message()),
+        SearchPhase::Failed(_) => String::new(),
         SearchPhase::Idle | SearchPhase::Loading => "Loading the search index…".to_owned(),
         SearchPhase::Ready => state.results.with(|results| match results {
             Some(results) => results.summary(),
@@ -281,24 +280,15 @@ fn SearchStatus(state: SearchState, input: NodeRef<Input>) -> impl IntoView {
     });
     Effect::new(move |_| announce(message()));
 
-    let retry = move |_| {
+    let retry = move || {
         // Move focus before the focused button is removed.
         if let Some(input) = input.get_untracked() {
             let _ = input.focus();
         }
-
-        if matches!(state.phase.get_untracked(), SearchPhase::Failed(LoadFailure::NewRelease)) {
-            browser::reload();
-        } else {
-            state.start();
-        }
+        state.start();
     };
-    let retry_button = move || match state.phase.get() {
-        SearchPhase::Failed(error) => Some(view! {
-            <button type="button" on:click=retry>
-                {error.button_label()}
-            </button>
-        }),
+    let notice = move || match state.phase.get() {
+        SearchPhase::Failed(failure) => Some(failure.notice("search", retry)),
         _ => None,
     };
 
@@ -308,7 +298,7 @@ fn SearchStatus(state: SearchState, input: NodeRef<Input>) -> impl IntoView {
             <p class="visually-hidden" role="status">
                 {move || announcement.get()}
             </p>
-            {retry_button}
+            {notice}
         </div>
     }
 }

@@ -334,7 +334,7 @@ fn BatchProgress(batch: BatchState) -> impl IntoView {
             </span>
         </div>
         <p class="batch-note" role="status">
-            {move || jobs.notice.get()}
+            {move || jobs.load_notice()}
             " "
             {stale_warning}
         </p>

@@ -1,0 +1,326 @@
+//! Tests that each part that loads late explains its failure, recovers, and keeps the reader's
+//! work. `offline.rs` covers the service worker.
+
+use std::sync::Arc;
+
+use axum::http::header::CACHE_CONTROL;
+use axum::http::{HeaderValue, StatusCode};
+use serde_json::json;
+
+use self::Step::{Click, Find, Go, Press, Run, Set, Until};
+use crate::support::offline::clear_http_cache;
+use crate::support::session::{Session, browser};
+use crate::support::test_server::TestServer;
+
+const NOTICE: &str = ".load-failure";
+const WRITE_CODE: &str = "const editor = document.querySelector('code-editor');
+    editor.value = '// mine';
+    editor.dispatchEvent(new Event('input', { bubbles: true }));";
+const HAS_VERDICT: &str = "document.querySelector('.code-verdict').textContent";
+const HAS_CODE: &str = "document.querySelector('code-editor').value === '// mine'";
+const CHOOSE_FILE: &str = "const input = document.querySelector('[data-command=import]');
+    const transfer = new DataTransfer();
+    transfer.items.add(new File(['not a design'], 'mine.toml'));
+    input.files = transfer.files;
+    input.dispatchEvent(new Event('change', { bubbles: true }));";
+const SKIP_TO_BOARD: &str = "document.querySelector('.mock-board')
+    || document.querySelector('[data-command=next-phase]')?.click()";
+
+/// Something that the reader does or waits for.
+#[derive(Clone, Copy)]
+enum Step {
+    /// Follows a link without loading a new document.
+    Go(&'static str),
+    Click(&'static str),
+    Press(&'static str),
+    Set(&'static str, &'static str),
+    Run(&'static str),
+    Find(&'static str),
+    Until(&'static str),
+}
+
+/// A part of the site that loads after its page.
+struct Part {
+    /// The start of its files' paths.
+    files: &'static str,
+    /// What the notice calls it.
+    name: &'static str,
+    page: &'static str,
+    /// What the reader does before the outage.
+    work: &'static [Step],
+    /// What makes the part load.
+    request: &'static [Step],
+    /// Whether the reader has to ask for the part again after a reload.
+    repeats_request: bool,
+    /// What shows that the part has loaded, and that the work is still there.
+    result: &'static [Step],
+}
+
+const PARTS: &[Part] = &[
+    Part {
+        files: "/data/time-and-clocks",
+        name: "this page",
+        page: "/about/",
+        work: &[],
+        request: &[Go("chapter/time-and-clocks/")],
+        repeats_request: false,
+        result: &[Find(".chapter-body")],
+    },
+    Part {
+        files: "/data/glossary",
+        name: "the glossary",
+        page: "/about/",
+        work: &[],
+        request: &[Go("glossary/")],
+        repeats_request: false,
+        result: &[Find("main dt")],
+    },
+    Part {
+        files: "/page-practice",
+        name: "this page",
+        page: "/about/",
+        work: &[],
+        request: &[Go("practice/")],
+        repeats_request: false,
+        result: &[Find("main .practice")],
+    },
+    Part {
+        files: "/data/answers",
+        name: "this content",
+        page: "/questions/",
+        work: &[],
+        request: &[Click(".bank summary")],
+        repeats_request: true,
+        result: &[Find(".bank .answer")],
+    },
+    Part {
+        files: "/labs-",
+        name: "the lab",
+        page: "/about/",
+        work: &[],
+        request: &[Go("lab/quorum/")],
+        repeats_request: false,
+        result: &[Find(".lab-mount[data-ready]")],
+    },
+    Part {
+        files: "/labs-quorum",
+        name: "the lab",
+        page: "/about/",
+        work: &[],
+        request: &[Go("lesson/quorum/")],
+        repeats_request: false,
+        result: &[Find(".lab-mount[data-ready]")],
+    },
+    Part {
+        files: "/labs-key-counts",
+        name: "this view",
+        page: "/lab/hash-ring/",
+        work: &[],
+        request: &[Set("[data-set=view]", "schemes")],
+        repeats_request: true,
+        result: &[Find("[data-view=schemes] table")],
+    },
+    Part {
+        files: "/labs-editor",
+        name: "the design sandbox",
+        page: "/lab/retry-storm/",
+        work: &[],
+        request: &[Click("[data-command=open-sandbox]")],
+        repeats_request: true,
+        result: &[Find("[data-lab=editor][data-ready]")],
+    },
+    Part {
+        files: "/worker-quorum",
+        name: "the worker",
+        page: "/lab/quorum/",
+        work: &[Set("[data-parameter=n]", "4")],
+        request: &[Click(".batch-panel > summary"), Click("[data-command=start-runs]")],
+        repeats_request: true,
+        result: &[
+            Find("[data-phase=finished]"),
+            Until("document.querySelector('[data-parameter=n]').value === '4'"),
+        ],
+    },
+    Part {
+        files: "/worker-design-job",
+        name: "the simulator",
+        page: "/design/ticket-sale/",
+        work: &[
+            Click("[data-component=seats]"),
+            Click("[data-command=add]:enabled"),
+            Click("[data-label=Cache]"),
+            Click("[data-kind=confirm]"),
+            Find("[data-component=cache]"),
+        ],
+        request: &[Click("[data-command=run]:enabled")],
+        repeats_request: true,
+        result: &[Find(".result-headline [data-tone]"), Find("[data-component=cache]")],
+    },
+    Part {
+        files: "/labs-design-import",
+        name: "the file importer",
+        page: "/design/ticket-sale/",
+        work: &[],
+        request: &[Run(CHOOSE_FILE)],
+        repeats_request: true,
+        result: &[Find(".design-notice[role=alert]")],
+    },
+    Part {
+        files: "/code-editor",
+        name: "the full editor",
+        page: "/about/",
+        work: &[],
+        request: &[Go("code/echo/")],
+        repeats_request: false,
+        result: &[Find("code-editor .cm-content")],
+    },
+    Part {
+        files: "/code-quickjs",
+        name: "the tests",
+        page: "/code/echo/",
+        work: &[Find("code-editor .cm-content"), Run(WRITE_CODE)],
+        request: &[Click("[data-command=run]:enabled")],
+        repeats_request: true,
+        result: &[Until(HAS_VERDICT), Until(HAS_CODE)],
+    },
+    // The edit is to a temporary copy, which is never saved.
+    Part {
+        files: "/worker-code-tests",
+        name: "the tests",
+        page: "/code/echo/",
+        work: &[Click("[data-command=solution]"), Find("code-editor .cm-content"), Run(WRITE_CODE)],
+        request: &[Click("[data-command=run]:enabled")],
+        repeats_request: true,
+        result: &[Until(HAS_VERDICT), Until(HAS_CODE)],
+    },
+    Part {
+        files: "/search-",
+        name: "search",
+        page: "/about/",
+        work: &[],
+        request: &[Press("/")],
+        repeats_request: true,
+        result: &[Find("dialog input:focus"), Press("quorum"), Find(".search-hit")],
+    },
+    Part {
+        files: "/interview-whiteboard",
+        name: "the whiteboard",
+        page: "/interview/?problem=ticket-sale&minutes=20",
+        work: &[],
+        request: &[
+            Click("[data-command=begin][href$='ticket-sale&minutes=20']"),
+            Until(SKIP_TO_BOARD),
+        ],
+        repeats_request: false,
+        result: &[Find(".mock .excalidraw canvas")],
+    },
+];
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Outage {
+    Offline,
+    NewRelease,
+}
+
+impl Outage {
+    /// Breaks the pages and one part's files. The other files stand for those that are saved.
+    fn start(self, server: &TestServer, files: &'static str) {
+        server.set_fault(move |path, response| {
+            response.headers_mut().insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
+            let is_page = path.ends_with('/');
+            let is_part = path.starts_with(files);
+
+            match self {
+                Self::Offline if is_page || is_part => {
+                    *response.status_mut() = StatusCode::GATEWAY_TIMEOUT;
+                    response.body_mut().clear();
+                }
+                Self::NewRelease if is_part => {
+                    *response.status_mut() = StatusCode::NOT_FOUND;
+                    response.body_mut().clear();
+                }
+                Self::NewRelease if is_page => {
+                    // A release may change nothing but one script.
+                    let page = String::from_utf8_lossy(response.body())
+                        .replace("content=\"code-editor-", "content=\"code-editor-0");
+                    *response.body_mut() = page.into();
+                }
+                Self::Offline | Self::NewRelease => {}
+            }
+        });
+    }
+
+    fn reason(self) -> &'static str {
+        match self {
+            Self::Offline => "The site is unreachable",
+            Self::NewRelease => "A new version of the book",
+        }
+    }
+}
+
+async fn follow_link(session: &Session, url: &str) {
+    let script = "document.body
+        .appendChild(Object.assign(document.createElement('a'), { href: arguments[0] })).click()";
+    session.eval_with(script, vec![json!(url)]).await;
+}
+
+async fn perform(session: &Session, steps: &[Step]) {
+    for &step in steps {
+        match step {
+            Go(url) => follow_link(session, url).await,
+            Click(selector) => session.click(selector).await,
+            Press(keys) => session.press(keys).await,
+            Set(selector, value) => session.set(selector, value).await,
+            Run(script) => session.execute(script).await,
+            Find(selector) => drop(session.find(selector).await),
+            Until(condition) => session.wait_until("the condition holds", condition).await,
+        }
+    }
+}
+
+async fn check_part(session: &Session, server: &TestServer, part: &Part, outage: Outage) {
+    clear_http_cache(session).await;
+    session.open(part.page).await;
+    session.execute("window.isFirstDocument = true").await;
+    perform(session, part.work).await;
+
+    outage.start(server, part.files);
+    perform(session, part.request).await;
+    session.wait_for_text(NOTICE, &format!("Couldn’t load {}", part.name)).await;
+    session.wait_for_text(NOTICE, outage.reason()).await;
+
+    server.repair();
+    session.click(&format!("{NOTICE} button")).await;
+    if outage == Outage::NewRelease {
+        session.wait_until("the page reloads", "!window.isFirstDocument").await;
+        session.wait_until_ready().await;
+        if part.repeats_request {
+            perform(session, part.request).await;
+        }
+    }
+
+    perform(session, part.result).await;
+    let is_gone = format!("!document.querySelector('{NOTICE}')");
+    session.wait_until(&format!("the notice for {} is gone", part.files), &is_gone).await;
+}
+
+fn check_every_part(outage: Outage) {
+    let server = Arc::new(TestServer::new("/"));
+    for part in PARTS {
+        let server = Arc::clone(&server);
+        let builder = browser().with_base_url(server.url).allow_console_messages();
+        builder.run_test(move |session| async move {
+            check_part(&session, &server, part, outage).await;
+        });
+    }
+}
+
+#[test]
+fn every_part_offers_a_retry_when_offline() {
+    check_every_part(Outage::Offline);
+}
+
+#[test]
+fn every_part_offers_a_reload_after_a_release() {
+    check_every_part(Outage::NewRelease);
+}
