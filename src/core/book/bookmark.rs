@@ -16,8 +16,10 @@ const LIFETIME_MS: u64 = 2 * 60 * 60 * 1_000;
 pub struct Bookmark {
     /// The meeting's [`hb_study::Meeting::key`].
     pub meeting: String,
-    /// The index of the slide on screen.
-    pub index: usize,
+    /// The [ID](Slide::ids) of the slide on screen.
+    slide: String,
+    /// Its index when it appeared, in case an edit removes it.
+    index: usize,
     /// When that slide appeared.
     shown_at: u64,
     /// The milliseconds spent on each agenda item before then, by its ID.
@@ -25,15 +27,26 @@ pub struct Bookmark {
 }
 
 impl Bookmark {
+    /// Returns the start of the meeting with this key.
+    pub fn new(meeting: &str, now: u64) -> Self {
+        Self { meeting: meeting.to_owned(), shown_at: now, ..Self::default() }
+    }
+
     /// Returns where to start presenting: here, unless it's stale, finished, or another meeting's.
     #[must_use]
     pub fn reopen(self, meeting: &str, slides: &[Slide], now: u64) -> Self {
-        let is_unfinished = self.index < slides.len().saturating_sub(1);
+        let is_unfinished = self.index_in(slides) < slides.len().saturating_sub(1);
         if self.meeting == meeting && is_unfinished && self.is_recent(now) {
             self
         } else {
-            Self { meeting: meeting.to_owned(), shown_at: now, ..Self::default() }
+            Self::new(meeting, now)
         }
+    }
+
+    /// Returns the index of its slide, or of the one that has taken its place.
+    pub fn index_in(&self, slides: &[Slide]) -> usize {
+        let found = Slide::ids(slides).iter().position(|id| *id == self.slide);
+        found.unwrap_or(self.index.min(slides.len().saturating_sub(1)))
     }
 
     /// Returns whether its meeting could still be going on.
@@ -43,21 +56,20 @@ impl Bookmark {
 
     /// Moves by a number of slides, if there is one there.
     pub fn step(&mut self, by: isize, slides: &[Slide], now: u64) {
-        let next = self.index.checked_add_signed(by);
-        let Some(next) = next.filter(|next| *next < slides.len()) else {
-            return;
-        };
+        let Some(next) = self.index_in(slides).checked_add_signed(by) else { return };
+        let Some(id) = Slide::ids(slides).into_iter().nth(next) else { return };
 
-        if let Some(item) = slides.get(self.index).and_then(Slide::item) {
+        if let Some(item) = slides.get(self.index_in(slides)).and_then(Slide::item) {
             self.spent.insert(item.id.clone(), self.elapsed(&item.id, now));
         }
+        self.slide = id;
         self.index = next;
         self.shown_at = now;
     }
 
     /// Gives the current agenda item all of its time again.
     pub fn restart_timer(&mut self, slides: &[Slide], now: u64) {
-        if let Some(item) = slides.get(self.index).and_then(Slide::item) {
+        if let Some(item) = slides.get(self.index_in(slides)).and_then(Slide::item) {
             self.spent.remove(&item.id);
         }
         self.shown_at = now;
@@ -65,7 +77,7 @@ impl Bookmark {
 
     /// Returns the seconds that the current agenda item has left, which are negative in overtime.
     pub fn seconds_left(&self, slides: &[Slide], now: u64) -> Option<i64> {
-        let item = slides.get(self.index)?.item()?;
+        let item = slides.get(self.index_in(slides))?.item()?;
         let elapsed = i64::try_from(self.elapsed(&item.id, now) / 1_000).ok()?;
         Some(i64::from(item.minutes) * 60 - elapsed)
     }
@@ -147,5 +159,21 @@ mod tests {
         assert_eq!(reopen(7, "clocks", 1_000), 0);
         assert_eq!(reopen(6, "sagas", 1_000), 0);
         assert_eq!(reopen(6, "clocks", LIFETIME_MS), 0);
+    }
+
+    #[test]
+    fn follows_its_slide_through_edits_to_the_agenda() {
+        let mut slides = slides();
+        let mut bookmark = at_slide(4);
+        bookmark.step(1, &slides, 0);
+        let shown = slides[5].clone();
+
+        slides.drain(1..4);
+        assert_eq!(slides[bookmark.index_in(&slides)], shown);
+        bookmark.step(1, &slides, 0);
+        assert!(matches!(slides[bookmark.index_in(&slides)], Slide::Change(..)));
+
+        slides.drain(1..4);
+        assert_eq!(slides[bookmark.index_in(&slides)], Slide::Closing);
     }
 }

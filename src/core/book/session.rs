@@ -1,6 +1,6 @@
 //! Combines a study group's plan with the book's courses into an agenda and slides per meeting.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{Activity, Courses, ItemKind, PlannedChange, Week, WeekItem};
 use hb_study::{GroupPlan, Meeting, Participant, Topic, agenda, parse_iso_date, rank_by_weakness};
@@ -62,6 +62,23 @@ pub enum Slide {
 }
 
 impl Slide {
+    /// Returns an ID for each slide, which stays the same when items or questions are reordered.
+    pub fn ids(slides: &[Self]) -> Vec<String> {
+        let mut counts = BTreeMap::new();
+        let ids = slides.iter().map(|slide| {
+            let item = slide.item().map_or("", |item| &item.id);
+            let question = match slide {
+                Self::Ask(prompt) | Self::Answer(prompt) => prompt.question.as_deref(),
+                _ => None,
+            };
+
+            let count = counts.entry((item, question)).or_insert(0_usize);
+            *count += 1;
+            format!("{item}/{}/{count}", question.unwrap_or_default())
+        });
+        ids.collect()
+    }
+
     /// Returns the agenda item that it's part of.
     pub fn item(&self) -> Option<&AgendaItem> {
         match self {

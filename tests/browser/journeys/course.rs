@@ -199,3 +199,39 @@ fn the_speaker_window_has_the_answer_and_moves_the_slides() {
         session.switch_to_window(projector).await;
     });
 }
+
+#[test]
+fn the_speaker_window_stays_with_its_slide_whatever_another_tab_does() {
+    const TITLE: &str = "document.querySelector('.presenter h2').textContent";
+
+    browser().run_test(|session| async move {
+        present_sagas(&session).await;
+        session.press_key(Key::PageDown).await;
+        wait_for_slide(&session, 2).await;
+        let title = session.eval_string(TITLE).await;
+        let projector = session.window().await;
+        let speaker = session.click_to_open_window("[data-command=notes]").await;
+        wait_for_slide(&session, 2).await;
+
+        session.switch_to_window(session.open_window().await).await;
+        session.open("/group/#meeting=1/2099-06-04/read=caching/end").await;
+        session.click("[data-command=present]").await;
+        wait_for_slide(&session, 1).await;
+
+        // This revision puts an item with two slides first.
+        let edits = "edit=2/order=sagas/week=sagas/order=checkout-saga";
+        session.goto("about:blank").await;
+        session.open(&format!("/group/#course=1/eight-weeks/5f3a9c/2099-01-01/{edits}/end")).await;
+        let is_saved = "localStorage['happens-before'].includes('edit=2')";
+        session.wait_until("the revision is saved", is_saved).await;
+        session.close_window().await;
+
+        for window in [projector.clone(), speaker] {
+            session.switch_to_window(window).await;
+            wait_for_slide(&session, 4).await;
+            assert_eq!(session.eval_string(TITLE).await, title);
+        }
+        session.close_window().await;
+        session.switch_to_window(projector).await;
+    });
+}

@@ -108,7 +108,10 @@ fn outdated_edits(open: OpenPlan) -> Option<AnyView> {
 
 /// Renders the meeting's title, date, goal, and note.
 fn header(open: OpenPlan) -> AnyView {
-    let week = move || open.week_label().map(|label| view! { <p class="eyebrow">{label}</p> });
+    let week = move || {
+        let label = open.week_label(&open.session.get())?;
+        Some(view! { <p class="eyebrow">{label}</p> })
+    };
     let title = move || {
         open.session.with(|session| match session.meeting.title.trim() {
             "" => format_meeting_time(&session.meeting),

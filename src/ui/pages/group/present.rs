@@ -70,30 +70,27 @@ fn interrupted_day(open: OpenPlan) -> Option<String> {
 
 /// Starts presenting the meeting on screen, in step with the speaker window.
 fn start(open: OpenPlan, is_restored: bool) -> Slideshow {
-    let deck = Deck::new(open);
     let meeting = open.session.read().meeting.key().to_owned();
 
     let mut bookmark = slideshow::saved_bookmark().unwrap_or_default();
-    if !is_restored || bookmark.index >= deck.slides.len() {
-        bookmark = bookmark.reopen(&meeting, &deck.slides, clock::now());
+    if !is_restored {
+        bookmark = bookmark.reopen(&meeting, &Deck::new(open, &meeting).slides, clock::now());
     }
     slideshow::save_bookmark(&bookmark);
     storage::write_session(PRESENTING_KEY, &meeting);
 
-    let count = deck.slides.len();
     let bookmark = RwSignal::new(bookmark);
     slideshow::on_bookmark(move |saved| {
-        if saved.meeting == bookmark.read_untracked().meeting && saved.index < count {
+        if saved.meeting == bookmark.read_untracked().meeting {
             bookmark.set(saved);
         }
     });
-    Slideshow::new(Signal::stored(deck), bookmark)
+    Slideshow::new(open, bookmark)
 }
 
 /// The slides of the meeting on screen, in a dialog that covers it. Escape closes the dialog.
 #[component]
 fn Projector(open: OpenPlan, on_exit: Callback<()>, is_restored: bool) -> impl IntoView {
-    // An edit in another tab must not move the slides while the room is watching.
     let show = untrack(|| start(open, is_restored));
     let dialog = slideshow::covering_dialog();
 
@@ -113,13 +110,19 @@ fn Projector(open: OpenPlan, on_exit: Callback<()>, is_restored: bool) -> impl I
     Effect::new(move |_| labs.request());
 
     let is_blocked = RwSignal::new(false);
-    let open_notes = move |_| is_blocked.set(!speaker::open_window());
+    let open_notes = move |_| {
+        show.save();
+        is_blocked.set(!speaker::open_window());
+    };
     let hint = move || (show.index.get() == 0 && !is_blocked.get()).then_some(HINT);
 
-    // Keyed, so that a slide never inherits the previous one's lab or scroll position.
-    let slide = move |index: usize| slides::view(&show.deck.read_untracked(), index);
-    let is_timed =
-        move || show.deck.read().slides.get(show.index.get()).is_some_and(Slide::sets_exercise);
+    // Keyed, so that a slide never inherits the previous one's lab or scroll position, and an edit
+    // in another tab doesn't restart it.
+    let slide = move |(index, _): (usize, String)| slides::view(&show.deck.read_untracked(), index);
+    let is_timed = move || {
+        let index = show.index.get();
+        show.deck.read().slides.get(index).is_some_and(Slide::sets_exercise)
+    };
     let exit = move || on_exit.run(());
 
     view! {
@@ -130,7 +133,7 @@ fn Projector(open: OpenPlan, on_exit: Callback<()>, is_restored: bool) -> impl I
             on:close=move |_: ev::Event| exit()
         >
             <div class="presenter-screen" node_ref=screen>
-                <For each=move || [show.index.get()] key=|index| *index children=slide />
+                <For each=move || show.slide() key=|(_, id)| id.clone() children=slide />
                 <div class="presenter-bar">
                     <button type="button" data-command="exit" on:click=move |_| exit()>
                         "Exit"

@@ -36,17 +36,19 @@ pub struct Deck {
 }
 
 impl Deck {
-    /// Returns the slides of the meeting on screen.
-    pub fn new(open: OpenPlan) -> Self {
-        let session = open.session.get();
+    /// Returns the slides of the meeting with this [`Meeting::key`], or of the one on screen if the
+    /// plan no longer has it.
+    pub fn new(open: OpenPlan, key: &str) -> Self {
+        let mut onward =
+            open.sessions.get().into_iter().skip_while(|session| session.meeting.key() != key);
+        let session = onward.next().unwrap_or_else(|| open.session.get());
+        let next = onward.next();
+
         let participants = study_store::with(|doc| doc.participants(session.meeting.key()));
-        let next = open
-            .position()
-            .and_then(|index| open.sessions.with(|sessions| sessions.get(index + 1).cloned()));
         Self {
             slides: session.slides(&participants),
+            week_label: open.week_label(&session),
             session,
-            week_label: open.week_label(),
             next,
             courses: open.courses.get_value(),
         }

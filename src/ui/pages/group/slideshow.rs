@@ -8,6 +8,7 @@ use leptos::html::Dialog;
 use leptos::prelude::*;
 
 use super::slides::Deck;
+use super::state::OpenPlan;
 use crate::question_drill::format_duration;
 use hb_book::{Bookmark, Slide};
 use hb_components::dom::remote::{self, Direction};
@@ -51,7 +52,8 @@ pub fn on_bookmark(callback: impl Fn(Bookmark) + Copy + 'static) {
 /// A meeting that is being presented.
 #[derive(Clone, Copy)]
 pub struct Slideshow {
-    pub deck: Signal<Deck>,
+    /// The slides, which follow edits from any tab, so that both windows have the same ones.
+    pub deck: Memo<Deck>,
     /// The index of the slide on screen.
     pub index: Memo<usize>,
     bookmark: RwSignal<Bookmark>,
@@ -59,8 +61,10 @@ pub struct Slideshow {
 
 impl Slideshow {
     /// Creates the state, and listens to the keyboard and the remote.
-    pub fn new(deck: Signal<Deck>, bookmark: RwSignal<Bookmark>) -> Self {
-        let index = Memo::new(move |_| bookmark.read().index);
+    pub fn new(open: OpenPlan, bookmark: RwSignal<Bookmark>) -> Self {
+        let meeting = Memo::new(move |_| bookmark.read().meeting.clone());
+        let deck = Memo::new(move |_| Deck::new(open, &meeting.get()));
+        let index = Memo::new(move |_| bookmark.get().index_in(&deck.read().slides));
         let show = Self { deck, index, bookmark };
 
         remote::listen(|| true, move |direction| show.step(direction));
@@ -73,6 +77,17 @@ impl Slideshow {
             });
         });
         show
+    }
+
+    /// Returns the index and the ID of the slide on screen.
+    pub fn slide(self) -> Option<(usize, String)> {
+        let index = self.index.get();
+        Slide::ids(&self.deck.read().slides).into_iter().enumerate().nth(index)
+    }
+
+    /// Saves this window's place, which another tab may have replaced with its own.
+    pub fn save(self) {
+        save_bookmark(&self.bookmark.get_untracked());
     }
 
     /// Gives the current agenda item all of its time again.

@@ -5,10 +5,12 @@
 use leptos::ev;
 use leptos::prelude::*;
 
-use super::slides::{self, Deck};
+use super::slides;
 use super::slideshow::{self, SlideButtons, Slideshow, Timer};
 use super::state::OpenPlan;
+use hb_book::Bookmark;
 use hb_components::dom::{browser, storage};
+use hb_components::site::clock;
 
 const WINDOW_NAME: &str = "speaker-notes";
 const WINDOW_FEATURES: &str = "popup,width=1000,height=680";
@@ -31,20 +33,22 @@ pub fn open_window() -> bool {
 /// The notes for whichever slide is on the projector, in a dialog that covers the page.
 #[component]
 pub fn SpeakerView(open: OpenPlan) -> impl IntoView {
-    let bookmark = RwSignal::new(slideshow::saved_bookmark().unwrap_or_default());
-    slideshow::on_bookmark(move |saved| bookmark.set(saved));
+    // This window follows the leader to any meeting of its own plan, but not another tab's.
+    let is_in_plan = move |saved: &Bookmark| untrack(|| open.day_of(&saved.meeting)).is_some();
+    let initial = slideshow::saved_bookmark().filter(is_in_plan).unwrap_or_else(|| {
+        Bookmark::new(open.session.read_untracked().meeting.key(), clock::now())
+    });
 
-    // This window can stay open while the leader edits the meeting, or presents another.
-    Effect::new(move |_| {
-        if let Some(day) = open.day_of(&bookmark.read().meeting) {
-            open.group.chosen_day.set(Some(day));
+    let bookmark = RwSignal::new(initial);
+    slideshow::on_bookmark(move |saved| {
+        if is_in_plan(&saved) {
+            bookmark.set(saved);
         }
     });
-    let deck = Memo::new(move |_| Deck::new(open));
-    let show = Slideshow::new(deck.into(), bookmark);
+    let show = Slideshow::new(open, bookmark);
 
     // Keyed, so that each slide's notes start at the top.
-    let page = move |index: usize| move || slides::speaker_view(&deck.read(), index);
+    let page = move |index: usize| move || slides::speaker_view(&show.deck.read(), index);
     let dialog = slideshow::covering_dialog();
     let close = |_: ev::Event| drop(window().close());
     let restart = move |_| show.restart_timer();

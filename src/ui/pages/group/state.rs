@@ -259,12 +259,6 @@ impl OpenPlan {
         Some(Self { group, courses, plan, is_saved, sessions, session, is_editing, status })
     }
 
-    /// Returns the index in [`Self::sessions`] of the meeting on screen, unless the plan has none.
-    pub fn position(self) -> Option<usize> {
-        let day = self.session.read().meeting.day.clone();
-        self.sessions.read().iter().position(|session| session.meeting.day == day)
-    }
-
     /// Returns the date of the meeting with this [`Meeting::key`].
     pub fn day_of(self, key: &str) -> Option<String> {
         let sessions = self.sessions.read();
@@ -272,11 +266,11 @@ impl OpenPlan {
         Some(session.meeting.day.clone())
     }
 
-    /// Returns the meeting's place in its course, as in `Week 2 of 8`.
-    pub fn week_label(self) -> Option<String> {
-        let is_course = self.session.read().week.is_some();
-        let index = self.position()?;
-        is_course.then(|| format!("Week {} of {}", index + 1, self.sessions.read().len()))
+    /// Returns a meeting's place in its course, as in `Week 2 of 8`.
+    pub fn week_label(self, session: &Session) -> Option<String> {
+        let sessions = self.sessions.read();
+        let index = sessions.iter().position(|other| other.meeting.day == session.meeting.day)?;
+        session.week.is_some().then(|| format!("Week {} of {}", index + 1, sessions.len()))
     }
 
     /// Changes the plan, and saves it.
