@@ -235,3 +235,20 @@ fn the_speaker_window_stays_with_its_slide_whatever_another_tab_does() {
         session.switch_to_window(projector).await;
     });
 }
+
+#[test]
+fn leaving_the_slides_does_not_show_the_leaders_notes() {
+    browser().run_test(|session| async move {
+        session.open("/group/#course=1/eight-weeks/5f3a9c/2099-01-01/end").await;
+        session.click(".group-notes > summary").await;
+        session.find(".group-notes[open]").await;
+        session.click("[data-command=present]").await;
+        wait_for_slide(&session, 1).await;
+
+        session.click(".presenter [data-command=exit]").await;
+        session.wait_until("the slides close", "!document.querySelector('.presenter')").await;
+        session
+            .expect("the notes are closed", "!document.querySelector('.group-notes').open")
+            .await;
+    });
+}

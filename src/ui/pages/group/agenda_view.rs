@@ -10,6 +10,7 @@ use crate::library::Library;
 use crate::markup::HtmlBlock;
 use crate::practice::level;
 use hb_book::{AgendaItem, PageCard, PlannedChange, Session, Subject, describe_missing};
+use hb_components::dom::browser;
 use hb_components::site::run_url::{FRAGMENT_PREFIX, WatchMode, lab_url, lesson_url};
 use hb_study::{Demo, ITEM_MINUTES, Meeting, Topic};
 
@@ -291,6 +292,13 @@ pub fn leader_notes(session: &Session) -> AnyView {
         </details>
     }
     .into_any()
+}
+
+/// Collapses the [`leader_notes`].
+pub fn close_leader_notes() {
+    for notes in browser::query_all(".group-notes") {
+        let _ = notes.remove_attribute("open");
+    }
 }
 
 fn change_quote(change: &PlannedChange) -> AnyView {

@@ -5,6 +5,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
+use super::agenda_view::close_leader_notes;
 use super::slides::{self, Deck};
 use super::slideshow::{self, SlideButtons, Slideshow, Timer};
 use super::speaker::{self, SpeakerView};
@@ -93,6 +94,9 @@ fn start(open: OpenPlan, is_restored: bool) -> Slideshow {
 fn Projector(open: OpenPlan, on_exit: Callback<()>, is_restored: bool) -> impl IntoView {
     let show = untrack(|| start(open, is_restored));
     let dialog = slideshow::covering_dialog();
+
+    // The room will see the page when the slides close.
+    Effect::new(|_| close_leader_notes());
 
     // A dialog can't be in full screen itself, and browsers allow it only after a user gesture.
     let screen = NodeRef::<Div>::new();
