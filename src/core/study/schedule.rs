@@ -19,6 +19,8 @@ use super::{Arrangement, Meeting};
 
 /// The days from one weekly meeting to the next.
 pub(super) const DAYS_PER_WEEK: i64 = 7;
+/// The Unix epoch was on a Thursday.
+const EPOCH_DAYS_AFTER_MONDAY: i64 = 3;
 /// Separates the group from the week in a [`Meeting::week_key`].
 pub(super) const WEEK_SEPARATOR: char = '.';
 /// Keeps six hex digits for a group's ID.
@@ -37,8 +39,9 @@ pub struct Schedule {
     /// The date of the first meeting, as in `2027-01-14`, before any postponement.
     pub start: String,
     /// The weeks without a meeting, as numbers of weeks after the start. A break belongs to the
-    /// calendar and not to a topic, so reordering the topics doesn't move it.
-    pub breaks: Vec<u8>,
+    /// calendar and not to a topic, so reordering the topics doesn't move it. One that the start
+    /// has moved past is negative, and applies again if the start moves back.
+    pub breaks: Vec<i32>,
     /// The [`Meeting::time`] of every meeting.
     pub time: String,
     /// The [`Meeting::zone`] of every meeting.
@@ -76,6 +79,17 @@ impl Schedule {
         all.filter(|(week, _)| !kept.contains(week)).map(|(_, meeting)| meeting).collect()
     }
 
+    /// Changes the start, if `day` is a valid date. Each break stays in its calendar week.
+    pub fn set_start(&mut self, day: &str) {
+        let Some(new_week) = calendar_week(day) else { return };
+        let old_week = calendar_week(&self.start).unwrap_or(new_week);
+
+        for offset in &mut self.breaks {
+            *offset = offset.saturating_add(old_week - new_week);
+        }
+        day.clone_into(&mut self.start);
+    }
+
     /// Moves the meeting on `day`, and every later one, to the group's next date. Returns its new
     /// date, or `None` if there is no such meeting.
     pub fn postpone(&mut self, day: &str) -> Option<String> {
@@ -99,12 +113,12 @@ impl Schedule {
     /// Returns whether the meeting on `day` follows a break.
     #[must_use]
     pub fn is_postponed(&self, day: &str) -> bool {
-        let week_before = self.locate(day).and_then(|(_, offset)| offset.checked_sub(1));
-        week_before.is_some_and(|week| self.breaks.contains(&week))
+        self.locate(day)
+            .is_some_and(|(_, offset)| offset > 0 && self.breaks.contains(&(offset - 1)))
     }
 
     /// Returns the index of the meeting on `day`, and its number of weeks after the start.
-    fn locate(&self, day: &str) -> Option<(usize, u8)> {
+    fn locate(&self, day: &str) -> Option<(usize, i32)> {
         let index = self.meetings().iter().position(|(_, meeting)| meeting.day == day)?;
         Some((index, self.offsets().nth(index)?))
     }
@@ -114,8 +128,8 @@ impl Schedule {
     }
 
     /// Iterates over the weeks that aren't breaks, as numbers of weeks after the start.
-    fn offsets(&self) -> impl Iterator<Item = u8> {
-        (0..=u8::MAX).filter(|offset| !self.breaks.contains(offset))
+    fn offsets(&self) -> impl Iterator<Item = i32> {
+        (0..).filter(|offset| !self.breaks.contains(offset))
     }
 
     /// Pairs each of `weeks` with its meeting, in the next week that isn't a break.
@@ -123,7 +137,7 @@ impl Schedule {
         // Links and edits are validated, so only a schedule that hasn't started can lack a date.
         // Its weeks can still be listed.
         let start = parse_iso_date(&self.start).unwrap_or_default();
-        let meeting = |(offset, week): (u8, String)| {
+        let meeting = |(offset, week): (i32, String)| {
             let meeting = Meeting {
                 day: format_iso_day(start + i64::from(offset) * DAYS_PER_WEEK),
                 week_key: Some(format!("{}{WEEK_SEPARATOR}{week}", self.group)),
@@ -220,6 +234,12 @@ impl Schedule {
     }
 }
 
+/// Returns a date's week, from Monday to Sunday, counted from the week of the Unix epoch.
+fn calendar_week(day: &str) -> Option<i32> {
+    let days = parse_iso_date(day)? + EPOCH_DAYS_AFTER_MONDAY;
+    days.div_euclid(DAYS_PER_WEEK).try_into().ok()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -280,6 +300,24 @@ mod tests {
 
         assert_eq!(schedule.undo_postponement("2027-03-15").unwrap(), "2027-03-01");
         assert_eq!(schedule, three_weeks("/break=1"));
+    }
+
+    #[test]
+    fn a_new_start_leaves_a_break_in_its_week() {
+        let mut schedule = three_weeks("/break=1");
+        for expected in [
+            ["2027-02-22", "2027-03-01", "2027-03-15"],
+            ["2027-03-05", "2027-03-19", "2027-03-26"],
+            ["2027-03-15", "2027-03-22", "2027-03-29"],
+            // A date field reports the dates that the leader passes through while typing.
+            ["2099-03-01", "2099-03-08", "2099-03-15"],
+            ["2027-03-01", "2027-03-15", "2027-03-22"],
+        ] {
+            schedule.set_start(expected[0]);
+            assert_eq!(days(&schedule), expected);
+            assert!(!schedule.is_postponed(expected[0]));
+            assert_eq!(Schedule::parse(&schedule.to_text()).unwrap().0.breaks, schedule.breaks);
+        }
     }
 
     #[test]

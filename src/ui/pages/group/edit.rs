@@ -10,7 +10,7 @@ use super::state::OpenPlan;
 use crate::form;
 use hb_book::{Activity, Courses};
 use hb_components::dom::browser;
-use hb_study::{Arrangement, Assignment, AssignmentKind, GroupPlan, Rearrange, parse_iso_date};
+use hb_study::{Arrangement, Assignment, AssignmentKind, GroupPlan, Rearrange};
 
 /// What the leader can add to a meeting's preparation.
 const ASSIGNABLE: [AssignmentKind; 6] = [
@@ -237,9 +237,10 @@ fn DetailsForm(open: OpenPlan) -> impl IntoView {
 
     let set_start = move |event: Event| {
         let day = event_target_value(&event);
-        open.edit(|plan| match plan {
-            GroupPlan::Course(schedule) if parse_iso_date(&day).is_some() => schedule.start = day,
-            _ => {}
+        open.edit(|plan| {
+            if let GroupPlan::Course(schedule) = plan {
+                schedule.set_start(&day);
+            }
         });
     };
     let set_time = move |event: Event| {
