@@ -78,7 +78,7 @@ fn a_link_changes_the_weeks_the_agenda_and_the_preparation() {
 #[test]
 fn the_slides_ask_each_question_before_answering_it() {
     let mut slides = sessions("/order=sagas")[0].slides(&[]);
-    slides.retain(|slide| !matches!(slide, Slide::Change(..)));
+    slides.retain(|slide| !matches!(slide, Slide::Vote(..) | Slide::Change(..)));
     let [Slide::Title, items @ .., Slide::Closing] = slides.as_slice() else {
         panic!("the slides should open with the title and end with the next meeting");
     };
@@ -86,6 +86,20 @@ fn the_slides_ask_each_question_before_answering_it() {
     assert_eq!(items.len(), 10);
     for pair in items.chunks(2) {
         assert!(matches!(pair, [Slide::Ask(asked), Slide::Answer(answered)] if asked == answered));
+    }
+}
+
+#[test]
+fn a_demo_asks_its_follow_up_questions_only_in_votes() {
+    let slides: Vec<_> = sessions("").iter().flat_map(|session| session.slides(&[])).collect();
+    assert!(slides.windows(2).any(|pair| matches!(pair, [Slide::Vote(..), Slide::Change(..)])));
+
+    let items = courses().courses[0].weeks.iter().flat_map(|week| &week.items);
+    for demo in items.filter(|item| item.script.scene.is_some()) {
+        let changes = demo.script.changes.iter().map(|change| &change.text);
+        for result in changes.chain([&demo.script.answer]) {
+            assert!(!result.as_str().contains('?'), "{}: {result:?}", demo.id);
+        }
     }
 }
 

@@ -95,7 +95,8 @@ mod tests {
 
     /// Returns the slides of two one-minute demos, each with one change.
     fn slides() -> Vec<Slide> {
-        let change = PlannedChange { text: Markup::default(), scene: LiveScene::default() };
+        let change =
+            PlannedChange { ask: None, text: Markup::default(), scene: LiveScene::default() };
         let demo = |id: &str| WeekItem {
             id: id.to_owned(),
             kind: ItemKind::Demo,

@@ -144,6 +144,8 @@ pub struct Script {
 /// A variation on a demo's run, which gets a slide of its own.
 #[derive(Serialize, Deserialize, Clone, Debug, PartialEq)]
 pub struct PlannedChange {
+    /// A question for the room to vote on first (block).
+    pub ask: Option<Markup>,
     /// What has changed, and what comes of it (block).
     pub text: Markup,
     /// The run with the change.

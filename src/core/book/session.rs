@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::{Activity, Courses, ItemKind, PlannedChange, Week, WeekItem};
+use crate::{Activity, Courses, ItemKind, Markup, PlannedChange, Week, WeekItem};
 use hb_study::{GroupPlan, Meeting, Participant, Topic, agenda, parse_iso_date, rank_by_weakness};
 
 /// One meeting of a group, whether it's a week of a course or the leader's own.
@@ -55,6 +55,8 @@ pub enum Slide {
     Ask(Prompt),
     /// An item's answer.
     Answer(Prompt),
+    /// The question before a change, which is added to the previous slide.
+    Vote(AgendaItem, Markup),
     /// One of the changes that follow a demo's answer.
     Change(AgendaItem, PlannedChange),
     /// What to prepare for the next meeting.
@@ -83,7 +85,7 @@ impl Slide {
     pub fn item(&self) -> Option<&AgendaItem> {
         match self {
             Self::Ask(prompt) | Self::Answer(prompt) => Some(&prompt.item),
-            Self::Change(item, _) => Some(item),
+            Self::Vote(item, _) | Self::Change(item, _) => Some(item),
             Self::Title | Self::Closing => None,
         }
     }
@@ -181,8 +183,10 @@ impl Session {
                 }
                 Subject::Written(written) => {
                     slides.extend(ask_and_answer(prompt(None)));
-                    let changes = written.script.changes.iter().cloned();
-                    slides.extend(changes.map(|change| Slide::Change(item.clone(), change)));
+                    for change in &written.script.changes {
+                        slides.extend(change.ask.clone().map(|ask| Slide::Vote(item.clone(), ask)));
+                        slides.push(Slide::Change(item.clone(), change.clone()));
+                    }
                 }
                 Subject::Chosen(Topic::Demo(_)) => {
                     slides.extend(ask_and_answer(prompt(None)));

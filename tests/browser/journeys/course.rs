@@ -136,7 +136,7 @@ fn a_remote_leads_a_whole_meeting() {
             session.expect(&format!("slide {number} fits"), FITS).await;
 
             let label = session.eval_string(LABEL).await;
-            if label.starts_with("Demo") {
+            if label.starts_with("Demo") || label == "Another vote" {
                 session.find(".slide .scene").await;
                 session.find(".slide a[href^='lab/']").await;
                 session.expect("nothing gives away the vote", &format!("!{SHOWS_RESULT}")).await;

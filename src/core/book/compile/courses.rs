@@ -158,11 +158,13 @@ impl<'a> Parser<'a, '_> {
         controls: &[SourceText<'a>],
     ) -> Option<PlannedChange> {
         let problems = self.writer.ctx.problems;
+        let ask = table.optional_string("ask", problems);
+        let ask = ask.is_some().then(|| self.writer.block_or_empty(ask));
         let text = self.writer.block_or_empty(table.string("text", problems));
         let run = table.string("run", problems);
         table.finish(problems);
 
-        Some(PlannedChange { text, scene: self.scene(&run?, controls)? })
+        Some(PlannedChange { ask, text, scene: self.scene(&run?, controls)? })
     }
 
     /// Reads the ID of a week or an agenda item, and reports one that is invalid or in `used`.

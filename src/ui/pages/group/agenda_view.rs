@@ -302,7 +302,8 @@ pub fn close_leader_notes() {
 }
 
 fn change_quote(change: &PlannedChange) -> AnyView {
-    view! { <HtmlBlock markup=change.text.clone() class="group-quote" /> }.into_any()
+    let texts = change.ask.iter().chain([&change.text]).cloned();
+    texts.map(|markup| view! { <HtmlBlock markup class="group-quote" /> }).collect_view().into_any()
 }
 
 #[cfg(test)]

@@ -78,6 +78,11 @@ fn content(deck: &Deck, index: usize) -> Option<Content> {
         Slide::Title => opening(deck),
         Slide::Ask(prompt) => item(meeting, prompt, Side::Ask),
         Slide::Answer(prompt) => item(meeting, prompt, Side::Answer),
+        Slide::Vote(_, ask) => {
+            let previous = content(deck, index.checked_sub(1)?)?;
+            let body = (previous.body, block(ask)).into_any();
+            Content { label: "Another vote".to_owned(), body, ..previous }
+        }
         Slide::Change(item, change) => Content {
             label: "With a change".to_owned(),
             title: item_title(&item.subject, meeting),
@@ -127,10 +132,10 @@ fn asked_run(deck: &Deck, index: usize) -> Option<String> {
 /// Renders a slide for the room.
 pub fn view(deck: &Deck, index: usize) -> Option<AnyView> {
     let Content { label, title, body, scene, .. } = content(deck, index)?;
-    let is_voting = matches!(deck.slides.get(index)?, Slide::Ask(_));
+    let is_voting = matches!(deck.slides.get(index)?, Slide::Ask(_) | Slide::Vote(..));
     let has_scene = scene.is_some();
-    let scene =
-        scene.map(|scene| view! { <SceneFigure scene plays_from=asked_run(deck, index) /> });
+    let plays_from = asked_run(deck, index).filter(|_| !is_voting);
+    let scene = scene.map(|scene| view! { <SceneFigure scene plays_from /> });
 
     let slide = view! {
         <div class="slide" class:lab-layout=has_scene class:is-voting=is_voting>
