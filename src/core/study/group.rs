@@ -129,6 +129,14 @@ impl Document {
         url_decode(self.group.text(&key).unwrap_or_default())
     }
 
+    /// Returns the IDs of the questions to which the reader has written an answer.
+    #[must_use]
+    pub fn my_answered_questions(&self) -> Vec<String> {
+        let written = self.group.iter().filter(|(_, register)| !register.value.text().is_empty());
+        let ids = written.filter_map(|(key, _)| key.strip_prefix(MY_KEY)?.strip_prefix('/'));
+        ids.map(str::to_owned).collect()
+    }
+
     /// Returns the reader's progress for a meeting as a standalone document to share with the
     /// group. It is empty if the reader has no name.
     #[must_use]
@@ -240,6 +248,19 @@ impl Document {
     /// Returns a delta that writes one entry of [`Self::group`].
     pub(super) fn group_delta(&self, key: &str, text: String, now: u64) -> Self {
         Self { group: self.group.set(key, RegisterValue::Text(text), now), ..Self::default() }
+    }
+}
+
+impl Meeting {
+    /// Adds the questions that it no longer assigns, but that a participant has answered.
+    #[must_use]
+    pub fn with_answered_questions(mut self, participants: &[Participant]) -> Self {
+        for question in participants.iter().flat_map(|participant| participant.answers.keys()) {
+            if !self.questions.contains(question) {
+                self.questions.push(question.clone());
+            }
+        }
+        self
     }
 }
 
@@ -455,5 +476,19 @@ mod tests {
             let doc = Document::default().set_my_answer("late", &text, NOW);
             assert_eq!(doc.my_answer("late"), text);
         }
+    }
+
+    #[test]
+    fn an_answer_outlives_its_assignment() {
+        let (before, _) = Meeting::parse("1/2027-01-14/answer=dropped/end").unwrap();
+        let (after, _) = Meeting::parse("1/2027-01-14/answer=added/end").unwrap();
+        let doc = Document::default().set_my_name("Ada", 1);
+        let doc = doc.merged(&doc.set_my_answer("dropped", "It depends.", 1));
+        let doc = doc.merged(&doc.set_my_answer("erased", "", 1));
+        assert_eq!(doc.my_answered_questions(), ["dropped"]);
+
+        let participants = doc.export_responses(&before, 1).participants(after.key());
+        assert_eq!(after.with_answered_questions(&participants).questions, ["added", "dropped"]);
+        assert_eq!(before.with_answered_questions(&participants).questions, ["dropped"]);
     }
 }

@@ -10,7 +10,7 @@ use super::dates::{format_countdown, format_meeting_time};
 use super::edit::EditPanel;
 use super::export::ExportResponses;
 use super::postpone::PostponeButtons;
-use super::preparation::preparation;
+use super::preparation::{other_answers, preparation};
 use super::present::{Cover, Presentation};
 use super::responses::GroupResponses;
 use super::state::{Group, OpenPlan};
@@ -70,6 +70,7 @@ fn meeting(open: OpenPlan, is_course: bool) -> AnyView {
         </div>
         {move || leader_notes(&open.session.read())}
         {responses}
+        {move || other_answers(&open.courses.get_value(), &open.sessions.get())}
     }
     .into_any()
 }

@@ -4,9 +4,9 @@ use leptos::prelude::*;
 
 use super::question::GroupQuestion;
 use crate::library::{Library, LoadState};
-use hb_book::{Activity, Courses, describe_missing};
+use hb_book::{Activity, Courses, Session, describe_missing};
 use hb_components::site::study_store;
-use hb_study::{AssignmentKind, Meeting, pluralize};
+use hb_study::{Assignment, AssignmentKind, Document, Meeting, pluralize};
 
 /// Renders the list, under a button that opens the first thing that isn't done.
 pub fn preparation(courses: &Courses, meeting: &Meeting) -> AnyView {
@@ -33,6 +33,28 @@ pub fn preparation(courses: &Courses, meeting: &Meeting) -> AnyView {
         </section>
     }
     .into_any()
+}
+
+/// Renders the reader's written answers to questions that none of these meetings assigns, as after
+/// a revision of the course.
+pub fn other_answers(courses: &Courses, sessions: &[Session]) -> Option<AnyView> {
+    // Untracked, so that typing in an answer doesn't replace its field.
+    let mut ids = study_store::with_untracked(Document::my_answered_questions);
+    ids.retain(|id| !sessions.iter().any(|session| session.meeting.questions.contains(id)));
+
+    let activity = |id: &String| courses.activity(&Assignment::new(AssignmentKind::Question, id));
+    let rows: Vec<_> = ids.iter().filter_map(activity).map(question_row).collect();
+    if rows.is_empty() {
+        return None;
+    }
+
+    let view = view! {
+        <details class="card group-step" data-part="other-answers">
+            <summary>"Your answers to other questions"</summary>
+            <ul class="group-list">{rows}</ul>
+        </details>
+    };
+    Some(view.into_any())
 }
 
 /// Returns what an activity is listed under: a section's chapter, or else its kind.

@@ -36,7 +36,7 @@ pub fn GroupResponses(meeting: Meeting) -> impl IntoView {
     let tables = move || {
         let participants = participants.get();
         (!participants.is_empty()).then(|| {
-            let meeting = meeting.get_value();
+            let meeting = meeting.get_value().with_answered_questions(&participants);
             view! {
                 {progress_table(&meeting, &participants)}
                 {designs(&meeting, &participants)}
