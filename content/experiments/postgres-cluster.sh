@@ -12,8 +12,8 @@ link=postgres-cluster
 primary_port=25432
 standby_port=25433
 
-# Debian keeps the server's programs off the PATH.
-for bin in /usr/lib/postgresql/*/bin; do
+# Debian keeps the server's programs off the PATH. Set PG_BIN to use others.
+for bin in /usr/lib/postgresql/*/bin ${PG_BIN:+"$PG_BIN"}; do
     if [ -x "$bin/initdb" ]; then PATH=$bin:$PATH; fi
 done
 

@@ -77,6 +77,10 @@ class Sandbox:
             "TERM": "dumb",
             "PAGER": "cat",
         }
+        if postgres := os.environ.get("PG_BIN"):
+            postgres = os.path.abspath(postgres)
+            environment.update(PG_BIN=postgres, PATH=f"{postgres}:{environment['PATH']}")
+
         return subprocess.Popen(
             command, env=environment, start_new_session=True, **self.account, **options
         )

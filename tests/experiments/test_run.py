@@ -86,6 +86,19 @@ class SandboxTest(unittest.TestCase):
         self.assertEqual(sandbox.processes(), [])
         self.assertFalse(sandbox.home.exists())
 
+    def test_pg_bin_chooses_the_postgres_programs(self):
+        with Sandbox(run.CONTENT / "postgres-cluster.sh") as sandbox:
+            initdb = sandbox.home / "initdb"
+            initdb.write_text('#!/bin/sh\ntouch "$0.ran"\nexit 1\n', encoding="utf-8")
+            initdb.chmod(0o755)
+            for name in ("pg_ctl", "pg_basebackup", "psql"):
+                shutil.copy(initdb, sandbox.home / name)
+
+            with mock.patch.dict("os.environ", PG_BIN=str(sandbox.home)):
+                sandbox.output_of(["sh", "-c", f"psql; sh {sandbox.script} start"], sandbox.work)
+            self.assertTrue((sandbox.home / "initdb.ran").exists())
+            self.assertTrue((sandbox.home / "psql.ran").exists())
+
     def test_the_wrong_prompt_fails(self):
         with Sandbox(SCRIPT) as sandbox, self.assertRaisesRegex(Failure, "expected the prompt"):
             run.run_step(Step(1, "Ana", "postgres=# ", "true"), sandbox.terminal("Ana"))

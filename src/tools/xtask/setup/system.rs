@@ -156,10 +156,12 @@ pub fn postgres() -> Result<PathBuf> {
 
 /// Makes sure etcd, PostgreSQL, Redis, and the programs that their cluster scripts use exist.
 pub fn experiment_servers() -> Result<()> {
+    // Installing a package wouldn't correct a wrong `PG_BIN`.
+    let has_chosen_psql = env::var_os("PG_BIN").is_some() && postgres()?.join("psql").exists();
     let packages = [
         ("etcd-server", on_path("etcd")),
         ("etcd-client", on_path("etcdctl")),
-        ("postgresql", postgres().is_ok() && on_path("psql")),
+        ("postgresql", postgres().is_ok() && (has_chosen_psql || on_path("psql"))),
         ("redis-server", on_path("redis-server")),
         ("curl", on_path("curl")),
         ("procps", on_path("pkill")),
