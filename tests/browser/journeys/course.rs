@@ -213,7 +213,7 @@ fn the_speaker_window_stays_with_its_slide_whatever_another_tab_does() {
         let speaker = session.click_to_open_window("[data-command=notes]").await;
         wait_for_slide(&session, 2).await;
 
-        session.switch_to_window(session.open_window().await).await;
+        session.open_window().await;
         session.open("/group/#meeting=1/2099-06-04/read=caching/end").await;
         session.click("[data-command=present]").await;
         wait_for_slide(&session, 1).await;

@@ -158,8 +158,7 @@ impl<'a> Parser<'a, '_> {
         controls: &[SourceText<'a>],
     ) -> Option<PlannedChange> {
         let problems = self.writer.ctx.problems;
-        let ask = table.optional_string("ask", problems);
-        let ask = ask.is_some().then(|| self.writer.block_or_empty(ask));
+        let ask = table.optional_string("ask", problems).map(|ask| self.writer.block(&ask));
         let text = self.writer.block_or_empty(table.string("text", problems));
         let run = table.string("run", problems);
         table.finish(problems);
