@@ -32,6 +32,7 @@ mod properties;
 mod quorum;
 mod references;
 mod saved_keys;
+mod saved_progress;
 mod search;
 mod service_labs;
 mod sim;

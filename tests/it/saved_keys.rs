@@ -5,7 +5,8 @@ use hb_design::DesignChallenge;
 
 use crate::plan::BOOK;
 
-fn challenge(id: &str) -> DesignChallenge {
+/// Returns the design challenge with this ID.
+pub fn challenge(id: &str) -> DesignChallenge {
     let path = hb_tests::repo_root().join(format!("content/design-challenges/{id}.toml"));
     DesignChallenge::from_toml(id, &std::fs::read_to_string(path).unwrap()).unwrap()
 }
