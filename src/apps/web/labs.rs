@@ -18,10 +18,13 @@ macro_rules! split_labs {
     ($($lab:ident,)+) => {
         mod split {
             use hb_components::layout::lesson::LessonRenderer;
-            use hb_components::layout::shell::{WorkbenchRenderer, WORKBENCH};
+            use hb_components::layout::shell::WORKBENCH;
+            use hb_components::site::storage_notice;
             use hb_design_editor::mount::{self, ImportFn, ImportLoader};
             use hb_labs as labs;
-            use hb_lab_runtime::runtime::{ChunkLoadError, EditorChunk, ExerciseView};
+            use hb_lab_runtime::runtime::{
+                ChunkLoadError, EditorChunk, ExerciseView, WorkbenchChunk,
+            };
             use hb_lab_views::Playable;
             use leptos::prelude::{AnyView, provide_context};
             use leptos::wasm_split::wasm_split;
@@ -37,13 +40,16 @@ macro_rules! split_labs {
                 }
             )+
 
-            /// Loads the function that renders a workbench.
+            /// Loads the workbench.
             ///
             /// # Errors
             /// Returns an error if the chunk fails to load.
             #[wasm_split(workbench, wasm_split_path = ::leptos::wasm_split, fallible)]
-            pub fn workbench() -> Result<WorkbenchRenderer, ChunkLoadError> {
-                Ok(WORKBENCH)
+            pub fn workbench() -> Result<WorkbenchChunk, ChunkLoadError> {
+                Ok(WorkbenchChunk {
+                    renderer: WORKBENCH,
+                    mount_storage_notice: storage_notice::mount,
+                })
             }
 
             /// Loads the function that renders a lesson.

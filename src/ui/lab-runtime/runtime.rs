@@ -36,12 +36,22 @@ use hb_components::site::lab_loader::{
     self, ANSWER_ATTR, EDITOR, EXERCISE, FIGURE_ATTR, FIRST_ATTR, INITIAL_RUN_ATTR, LAB_ATTR,
     LESSON_ATTR, METRIC_ATTR, READY_ATTR, REQUESTED_RUN_ATTR, STANDALONE_ATTR, TASKS_ATTR, events,
 };
+use hb_components::site::load_status;
 use hb_components::site::release::diagnose_failure;
-use hb_components::site::{load_status, storage_notice};
 use hb_lab_editors::OpenEditor;
 use hb_lab_views::{Editor, Playable};
 use hb_service_lab::Recording;
 use hb_sim::link;
+
+/// The workbench, loaded from its chunk.
+#[derive(Clone, Copy, Debug)]
+pub struct WorkbenchChunk {
+    /// Renders it.
+    pub renderer: WorkbenchRenderer,
+    /// Adds the storage warning to a standalone page. It's here so that figures don't load the code
+    /// for the reader's progress.
+    pub mount_storage_notice: fn(),
+}
 
 /// The design editor, loaded from its chunk.
 #[derive(Clone, Copy, Debug)]
@@ -84,7 +94,7 @@ pub struct ChunkLoaders {
     /// Loads one of a lab's editors.
     pub lab_editor: fn(Editor) -> ChunkFuture<OpenEditor>,
     /// Loads the workbench that surrounds a full lab.
-    pub workbench: fn() -> ChunkFuture<WorkbenchRenderer>,
+    pub workbench: fn() -> ChunkFuture<WorkbenchChunk>,
     /// Loads the page that surrounds a lab in a lesson.
     pub lesson: fn() -> ChunkFuture<LessonRenderer>,
     /// Loads the design editor.
@@ -136,7 +146,7 @@ impl ChunkLoaders {
             None => {
                 let (lab, workbench) = try_join(lab, (self.workbench)()).await?;
                 let tasks = EmbeddedTasks(attribute(mount, TASKS_ATTR));
-                Ok(Content::Lab(lab, Presentation::Workbench(workbench, tasks), None))
+                Ok(Content::Lab(lab, Presentation::Workbench(workbench.renderer, tasks), None))
             }
         }
     }
@@ -161,7 +171,7 @@ struct Runtime {
 /// Starts listening for events from the page, and signals that the bundle has started.
 pub fn start(loaders: ChunkLoaders) {
     let runtime = Runtime { loaders, mounts: Rc::default() };
-    runtime.on(events::OPEN, |runtime, mount| runtime.open(mount, || ()));
+    runtime.on(events::OPEN, Runtime::open);
     runtime.on(events::CLOSE, |runtime, mount| runtime.close(&mount));
     runtime.on(events::SHOW, |runtime, mount| runtime.show(&mount));
     runtime.on(events::MEASURE, |runtime, mount| {
@@ -203,7 +213,7 @@ impl Runtime {
         let is_loaded = self.loaders.load_for(&mount).await.is_ok();
         lab_loader::notify_first_loaded();
         if is_loaded && mount.is_connected() {
-            self.open(mount, || ());
+            self.open(mount);
         }
     }
 
@@ -216,12 +226,7 @@ impl Runtime {
         };
 
         request_run_from_url(&mount);
-        self.open(mount.clone(), || {
-            // Mounting any earlier would install Leptos's executor instead of the one that
-            // hydration needs.
-            storage_notice::mount();
-            browser::mark_ready();
-        });
+        self.open(mount.clone());
 
         // The listener lives as long as the page.
         let _ = window_event_listener(leptos::ev::hashchange, move |_| {
@@ -230,8 +235,18 @@ impl Runtime {
         });
     }
 
-    /// Hydrates a mount point once its lab has loaded, then calls `on_ready`.
-    fn open(&self, mount: HtmlElement, on_ready: fn()) {
+    /// Completes a standalone page once its workbench is interactive.
+    async fn finish_standalone(&self) {
+        // Mounting any earlier would install Leptos's executor instead of the one that hydration
+        // needs.
+        if let Ok(workbench) = (self.loaders.workbench)().await {
+            (workbench.mount_storage_notice)();
+        }
+        browser::mark_ready();
+    }
+
+    /// Hydrates a mount point once its lab has loaded.
+    fn open(&self, mount: HtmlElement) {
         if self.mounts.borrow().iter().any(|entry| entry.mount == mount) {
             return;
         }
@@ -259,11 +274,13 @@ impl Runtime {
                 Ok(content) => {
                     runtime.render(&mount, content, requested).await;
                     load_status::clear(&mount);
-                    on_ready();
+                    if mount.has_attribute(STANDALONE_ATTR) {
+                        runtime.finish_standalone().await;
+                    }
                 }
                 Err(ChunkLoadError) => {
                     runtime.close(&mount);
-                    runtime.offer_retry(mount, on_ready).await;
+                    runtime.offer_retry(mount).await;
                 }
             }
         });
@@ -330,12 +347,10 @@ impl Runtime {
     }
 
     /// Reports that the lab failed to load and lets the reader retry.
-    async fn offer_retry(self, mount: HtmlElement, on_ready: fn()) {
+    async fn offer_retry(self, mount: HtmlElement) {
         let failure = diagnose_failure().await;
         let retry_mount = mount.clone();
-        load_status::show_failure(&mount, failure, move || {
-            self.open(retry_mount.clone(), on_ready);
-        });
+        load_status::show_failure(&mount, failure, move || self.open(retry_mount.clone()));
     }
 
     /// Unmounts the lab at a mount point.
