@@ -122,22 +122,21 @@ fn results_match_native_under_base_path() {
 }
 
 #[test]
-fn results_match_native_without_workers() {
-    check_thousand_runs(browser().with_script("delete window.Worker;"));
-}
-
-#[test]
-fn falls_back_to_main_thread_when_worker_fails() {
-    let break_worker =
-        "window.Worker = class extends Worker { constructor() { super('worker-gone.js'); } };";
+fn batch_can_be_retried_after_its_worker_fails_to_load() {
+    let break_worker = "window.RealWorker = Worker; \
+        window.Worker = class extends Worker { constructor() { super('worker-gone.js'); } };";
     browser().with_script(break_worker).allow_console_messages().run_test(|session| async move {
         let lab = open_panel(session).await;
         lab.press("start-runs").await;
         lab.wait_until(
-            "the worker fallback notice appears",
+            "the notice appears",
             "/Couldn’t load the worker/.test(lab.querySelector('.batch-note').textContent)",
         )
         .await;
+        wait_for_phase(&lab, "failed").await;
+
+        lab.session.execute("window.Worker = RealWorker").await;
+        lab.session.click(&format!("{PANEL} .load-failure button")).await;
         wait_for_phase(&lab, "finished").await;
         expect_results(&lab, &native_results(&base_run(), seeds(1_000))).await;
     });

@@ -15,11 +15,6 @@ pub async fn use_every_bundle(session: &Session) {
     lab.expand("batch-panel").await;
     lab.press("start-runs").await;
     lab.wait_until("the batch finishes", "lab.querySelector('[data-phase=finished]')").await;
-    lab.expect(
-        "the batch ran in the worker",
-        "!lab.textContent.includes('Couldn’t load the worker')",
-    )
-    .await;
 
     navigate_to_chapter(session).await;
     session.press("/").await;

@@ -1,22 +1,18 @@
 //! The page's client for the Web Worker that executes batch runs.
 //!
-//! The worker is loaded when the first job starts. If it can't be loaded, the runs execute on the
-//! main thread, in slices short enough to keep the UI responsive.
-
-use std::time::Duration;
+//! The worker is loaded when the first job starts.
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-use crate::dom::browser;
 use crate::dom::worker_handle::{WORKER_META, WorkerHandle};
 use crate::reactive::shared::Shared;
 use crate::site::release::{LoadFailure, diagnose_failure};
 use hb_sim::Lab;
-use hb_sim::batch::{BatchResults, Job, JobKind, JobRunner, Report, Request};
+use hb_sim::batch::{BatchResults, Job, JobKind, Report, Request};
 
-/// The length of a main-thread time slice, in milliseconds. Several fit in a frame.
-const MAIN_THREAD_SLICE_MS: f64 = 4.0;
+/// The status of a job whose worker didn't load. [`Jobs::load_notice`] gives the reason.
+const NOT_STARTED_MESSAGE: &str = "Not started.";
 
 /// The reason given when the worker crashes during a job.
 const WORKER_CRASH_MESSAGE: &str = "The batch stopped because of an internal error. \
@@ -49,7 +45,7 @@ pub struct Jobs {
     pub progress: RwSignal<Option<(u64, u64)>>,
     /// The results so far. Holds the previous job's results until the first new ones arrive.
     pub results: RwSignal<Option<Shared<BatchResults>>>,
-    /// Why the worker didn't load, while runs use the main thread.
+    /// Why the worker didn't load.
     load_failure: RwSignal<Option<LoadFailure>>,
     state: StoredValue<JobState, LocalStorage>,
 }
@@ -59,30 +55,14 @@ pub struct Jobs {
 struct JobState {
     /// The ID of the latest job.
     last_id: u64,
-    /// The running job.
+    /// The job that is running, or waiting for the worker to load.
     current: Option<Job>,
-    backend: Backend,
-}
-
-/// Where runs execute.
-#[derive(Debug, Default)]
-enum Backend {
-    /// No job has been requested yet.
-    #[default]
-    Uninitialized,
-    /// In the Web Worker.
-    Worker(WorkerBackend),
-    /// On the main thread, because no worker is available.
-    MainThread {
-        runner: JobRunner,
-        /// Whether a timer for the next slice is pending.
-        is_scheduled: bool,
-    },
+    worker: Option<Worker>,
 }
 
 /// The Web Worker and its readiness.
 #[derive(Debug)]
-struct WorkerBackend {
+struct Worker {
     handle: WorkerHandle,
     /// Whether the worker is listening. Earlier messages are lost.
     ready: bool,
@@ -104,18 +84,11 @@ impl Jobs {
 
     /// Starts a job based on `run`, a link that includes the lab ID. Any running job is abandoned.
     pub fn start(&self, run: String, kind: JobKind) {
-        let job = self.state.try_update_value(|state| {
+        self.state.try_update_value(|state| {
             state.last_id += 1;
-            let id = state.last_id;
-            let job = Job { id, run, kind };
-            state.current = Some(job.clone());
-            job
+            state.current = Some(Job { id: state.last_id, run, kind });
         });
-        let Some(job) = job else { return };
-
-        self.progress.set(None);
-        self.phase.set(JobPhase::Running);
-        self.send(Request::Start(job));
+        self.run_current();
     }
 
     /// Cancels the running job and keeps its partial results.
@@ -131,57 +104,44 @@ impl Jobs {
     /// Renders the notice for a worker that failed to load, if it did.
     pub fn load_notice(self) -> Option<AnyView> {
         let failure = self.load_failure.get()?;
-        Some(failure.notice("the worker, so runs are slower", move || self.retry_worker()))
+        Some(failure.notice("the worker", move || self.run_current()))
     }
 
-    /// Leaves the main thread, and restarts any running job in a new worker.
-    fn retry_worker(&self) {
-        self.load_failure.set(None);
-        let job = self.state.try_update_value(|state| {
-            state.backend = Backend::Uninitialized;
-            state.current.clone()
-        });
-        if let Some(job) = job.flatten() {
-            self.send(Request::Start(job));
+    /// Sends the current job to the worker, or loads the worker, which gets the job once it's ready.
+    fn run_current(&self) {
+        self.load_failure.try_set(None);
+        let Some(job) = self.state.try_with_value(|state| state.current.clone()).flatten() else {
+            return;
+        };
+        self.progress.set(None);
+        self.phase.set(JobPhase::Running);
+
+        if self.state.with_value(|state| state.worker.is_some()) {
+            self.send(&Request::Start(job));
+        } else {
+            self.spawn_worker();
         }
     }
 
     fn abort(&self, phase: JobPhase) {
         let job = self.state.try_update_value(|state| state.current.take());
         if let Some(job) = job.flatten() {
-            self.send(Request::Cancel(job.id));
+            self.send(&Request::Cancel(job.id));
         }
         self.phase.set(phase);
     }
 
-    /// Sends a request to the active backend.
-    fn send(&self, request: Request) {
-        let rejection = self.state.try_update_value(|state| {
-            if matches!(state.backend, Backend::Uninitialized) {
-                state.backend = self.spawn_worker();
-            }
-
-            match &mut state.backend {
-                // If the worker isn't ready, the current job is sent once it is.
-                Backend::Worker(worker) if worker.ready => {
-                    worker.handle.send(&request.to_json());
-                    None
-                }
-                Backend::MainThread { runner, .. } => {
-                    runner.handle_request(request, &browser::now_ms).err()
-                }
-                Backend::Worker(_) | Backend::Uninitialized => None,
+    /// Sends a request if the worker is ready.
+    fn send(&self, request: &Request) {
+        self.state.try_with_value(|state| {
+            if let Some(Worker { handle, ready: true }) = &state.worker {
+                handle.send(&request.to_json());
             }
         });
-
-        if let Some(report) = rejection.flatten() {
-            self.handle_report(report);
-        }
-        self.schedule_slice();
     }
 
     /// Starts loading the worker, which is named after the lab and contains only that lab.
-    fn spawn_worker(&self) -> Backend {
+    fn spawn_worker(&self) {
         let jobs = *self;
         let on_message = move |text: &str| {
             if let Some(report) = Report::from_json(text) {
@@ -191,42 +151,32 @@ impl Jobs {
         let on_error = move || jobs.handle_worker_error();
 
         match WorkerHandle::spawn(WORKER_META, self.lab.id, on_message, on_error) {
-            Some(handle) => Backend::Worker(WorkerBackend { handle, ready: false }),
-            None => self.fall_back_to_main_thread(),
+            Some(handle) => self.state.write_value().worker = Some(Worker { handle, ready: false }),
+            None => self.handle_worker_error(),
         }
-    }
-
-    fn fall_back_to_main_thread(&self) -> Backend {
-        let failure = self.load_failure;
-        spawn_local(async move {
-            failure.try_set(Some(diagnose_failure().await));
-        });
-
-        let runner = JobRunner::new(&[self.lab], MAIN_THREAD_SLICE_MS);
-        Backend::MainThread { runner, is_scheduled: false }
     }
 
     /// Handles a worker error, either during loading or in the middle of a job.
-    fn handle_worker_error(&self) {
-        let interrupted = self.state.try_update_value(|state| {
-            let was_ready = matches!(&state.backend, Backend::Worker(worker) if worker.ready);
-            let job = if was_ready {
-                state.backend = Backend::Uninitialized;
-                state.current.take()
-            } else {
-                state.backend = self.fall_back_to_main_thread();
-                state.current.clone()
-            };
-            (was_ready, job)
-        });
-        let Some((was_ready, Some(job))) = interrupted else { return };
-
-        // A job that crashed the worker isn't retried, because it could crash the page too.
-        if was_ready {
-            self.phase.set(JobPhase::Failed(WORKER_CRASH_MESSAGE.to_owned()));
-        } else {
-            self.send(Request::Start(job));
+    fn handle_worker_error(self) {
+        let worker = self.state.try_update_value(|state| state.worker.take()).flatten();
+        if self.phase.try_get_untracked() != Some(JobPhase::Running) {
+            return;
         }
+        if worker.is_some_and(|worker| worker.ready) {
+            self.finish(JobPhase::Failed(WORKER_CRASH_MESSAGE.to_owned()));
+            return;
+        }
+
+        // Any results are an earlier job's.
+        self.results.set(None);
+        self.phase.set(JobPhase::Failed(NOT_STARTED_MESSAGE.to_owned()));
+        spawn_local(async move {
+            let failure = diagnose_failure().await;
+            // The reader may have started again in the meantime.
+            if matches!(self.phase.try_get_untracked(), Some(JobPhase::Failed(_))) {
+                self.load_failure.set(Some(failure));
+            }
+        });
     }
 
     /// Handles a report, ignoring those for jobs that are no longer current.
@@ -259,45 +209,13 @@ impl Jobs {
     /// Marks the worker as ready and sends it the pending job.
     fn on_worker_ready(&self) {
         let pending = self.state.try_update_value(|state| {
-            if let Backend::Worker(worker) = &mut state.backend {
+            if let Some(worker) = &mut state.worker {
                 worker.ready = true;
             }
             state.current.clone()
         });
         if let Some(job) = pending.flatten() {
-            self.send(Request::Start(job));
+            self.send(&Request::Start(job));
         }
-    }
-
-    /// Schedules the next main-thread slice after the browser's pending tasks.
-    fn schedule_slice(&self) {
-        let due = self.state.try_update_value(|state| match &mut state.backend {
-            Backend::MainThread { runner, is_scheduled } if runner.is_busy() && !*is_scheduled => {
-                *is_scheduled = true;
-                true
-            }
-            _ => false,
-        });
-
-        if due == Some(true) {
-            let jobs = *self;
-            set_timeout(move || jobs.run_slice(), Duration::ZERO);
-        }
-    }
-
-    fn run_slice(&self) {
-        // The lab may have been unmounted by now.
-        let reports = self.state.try_update_value(|state| match &mut state.backend {
-            Backend::MainThread { runner, is_scheduled } => {
-                *is_scheduled = false;
-                runner.run_slice(&browser::now_ms)
-            }
-            _ => Vec::new(),
-        });
-
-        for report in reports.unwrap_or_default() {
-            self.handle_report(report);
-        }
-        self.schedule_slice();
     }
 }
