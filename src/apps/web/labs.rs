@@ -26,6 +26,7 @@ macro_rules! split_labs {
                 ChunkLoadError, EditorChunk, ExerciseView, WorkbenchChunk,
             };
             use hb_lab_views::Playable;
+            use hb_sim::Lab;
             use leptos::prelude::{AnyView, provide_context};
             use leptos::wasm_split::wasm_split;
 
@@ -36,7 +37,13 @@ macro_rules! split_labs {
                 /// Returns an error if the chunk fails to load.
                 #[wasm_split($lab, wasm_split_path = ::leptos::wasm_split, fallible)]
                 pub fn $lab() -> Result<Playable, ChunkLoadError> {
-                    Ok(Playable { lab: &labs::$lab::LAB, views: labs::$lab::views })
+                    // Only the worker runs experiments and model checks. A static is evaluated at
+                    // compile time, so the chunk doesn't link the original, or those with it.
+                    static PLAYABLE: Playable = Playable {
+                        lab: &Lab { experiment: None, model_checker: None, ..labs::$lab::LAB },
+                        ..Playable::new(&labs::$lab::LAB, labs::$lab::views)
+                    };
+                    Ok(PLAYABLE)
                 }
             )+
 

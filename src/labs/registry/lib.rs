@@ -50,7 +50,7 @@ macro_rules! labs {
         pub static NAMES: &[&str] = &[$($lab::LAB.id),+];
 
         /// All labs with their views. In the browser, each comes from its own chunk instead.
-        pub static PLAYABLE: &[Playable] = &[$(Playable { lab: &$lab::LAB, views: $lab::views }),+];
+        pub static PLAYABLE: &[Playable] = &[$(Playable::new(&$lab::LAB, $lab::views)),+];
 
         /// Passes the labs' module names to another macro. The labs bundle uses this to make each
         /// lab a separately loaded chunk.

@@ -39,9 +39,23 @@ pub struct Playable {
     pub lab: &'static Lab,
     /// Returns its views.
     pub views: fn() -> Views,
+    /// Whether the worker can run its experiment. In the browser, `lab` leaves that code out.
+    pub has_experiment: bool,
+    /// Likewise, for its model checker.
+    pub has_model_checker: bool,
 }
 
 impl Playable {
+    /// Pairs a lab with its views.
+    pub const fn new(lab: &'static Lab, views: fn() -> Views) -> Self {
+        Self {
+            lab,
+            views,
+            has_experiment: lab.experiment.is_some(),
+            has_model_checker: lab.model_checker.is_some(),
+        }
+    }
+
     /// Returns the editor that draws the view with this ID, if it needs one.
     pub fn editor_of(self, view: &str) -> Option<Editor> {
         match (self.views)().find_or_first(view)?.body {

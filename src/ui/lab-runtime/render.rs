@@ -13,6 +13,7 @@ use hb_components::layout::print::{PageUrl, PrintOnly};
 #[cfg(feature = "ssr")]
 use hb_components::layout::shell::WORKBENCH;
 use hb_components::layout::shell::WorkbenchRenderer;
+use hb_components::panels::batch_jobs::WorkerJobs;
 use hb_components::panels::compare::LabRenderer;
 use hb_components::panels::export::LabExists;
 use hb_components::panels::guide::EmbeddedTasks;
@@ -50,6 +51,8 @@ pub fn view(
     match presentation {
         Presentation::Figure(figure) => provide_context(figure),
         Presentation::Workbench(workbench, tasks) => {
+            let Playable { has_experiment, has_model_checker, .. } = playable;
+            provide_context(WorkerJobs { has_experiment, has_model_checker });
             provide_context(workbench);
             provide_context(tasks);
         }

@@ -3,10 +3,10 @@
 use hb_lab_views::{Frame, Placement};
 use hb_sim::offer::Effect;
 use hb_sim::protocol::{Cluster, Protocol as _, faults};
-use hb_sim::{ActionTarget, Micros, Offer, Run, World as _, offer};
+use hb_sim::{ActionTarget, Lab, Micros, Offer, Run, World as _, offer};
 
+use super::Paxos;
 use super::params::DURABLE;
-use super::{LAB, Paxos};
 
 /// The ID of the scenario that holds every message.
 const MANUAL_DELIVERY: &str = "manual-delivery";
@@ -79,7 +79,8 @@ pub fn deliveries(frame: &Frame<'_, Cluster<Paxos>>) -> Vec<Offer> {
     let release = Offer::act(&faults::RELEASE, ActionTarget::World).action(frame.at);
     let is_held = release.is_some_and(|release| world.can_apply(&release));
     if !is_held {
-        return Vec::from_iter(manual_run().filter(|_| frame.placement == Placement::Workbench));
+        let offer = manual_run(frame.run.lab);
+        return Vec::from_iter(offer.filter(|_| frame.placement == Placement::Workbench));
     }
 
     let mut held = Vec::from_iter(world.in_flight().map(|(_, envelope)| envelope));
@@ -94,8 +95,8 @@ pub fn deliveries(frame: &Frame<'_, Cluster<Paxos>>) -> Vec<Offer> {
     offers.collect()
 }
 
-fn manual_run() -> Option<Offer> {
-    let run = Run { cursor: Micros::END, ..Run::scenario(&LAB, MANUAL_DELIVERY)? };
+fn manual_run(lab: &'static Lab) -> Option<Offer> {
+    let run = Run { cursor: Micros::END, ..Run::scenario(lab, MANUAL_DELIVERY)? };
     Some(Offer::show(MANUAL_DELIVERY, "Start a manual run", run))
 }
 
@@ -106,7 +107,7 @@ mod tests {
     use hb_test_support::{accept, offers_at};
 
     use super::*;
-    use crate::paxos::scene;
+    use crate::paxos::{LAB, scene};
 
     hb_test_support::lab_helpers!(Cluster<Paxos>);
 

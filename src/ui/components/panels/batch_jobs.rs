@@ -18,6 +18,15 @@ const NOT_STARTED_MESSAGE: &str = "Not started.";
 const WORKER_CRASH_MESSAGE: &str = "The batch stopped because of an internal error. \
     Try again with fewer seeds or different settings.";
 
+/// Context: the jobs that the worker can run for this lab, besides a batch of seeds.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct WorkerJobs {
+    /// Whether it can run [`JobKind::Experiment`].
+    pub has_experiment: bool,
+    /// Whether it can run [`JobKind::ModelCheck`].
+    pub has_model_checker: bool,
+}
+
 /// The lifecycle state of a job.
 #[derive(Clone, Debug, PartialEq)]
 pub enum JobPhase {

@@ -5,7 +5,7 @@
 
 use leptos::prelude::*;
 
-use super::batch_jobs::{JobPhase, Jobs};
+use super::batch_jobs::{JobPhase, Jobs, WorkerJobs};
 use crate::player::playback::Playback;
 use crate::widgets::collapsible::Collapsible;
 use hb_sim::batch::{JobKind, ModelCheckOutcome, ModelCheckProgress};
@@ -23,7 +23,8 @@ pub fn ModelCheckPanel(
     /// The playback state.
     playback: Playback,
 ) -> impl IntoView {
-    playback.lab.model_checker.is_some().then(|| {
+    let WorkerJobs { has_model_checker, .. } = use_context().unwrap_or_default();
+    has_model_checker.then(|| {
         let check = ModelCheck {
             playback,
             jobs: Jobs::new(playback.lab),

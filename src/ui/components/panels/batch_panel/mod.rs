@@ -12,7 +12,7 @@ use std::time::Duration;
 use leptos::leptos_dom::helpers::TimeoutHandle;
 use leptos::prelude::*;
 
-use super::batch_jobs::{JobPhase, Jobs};
+use super::batch_jobs::{JobPhase, Jobs, WorkerJobs};
 use crate::dom::browser;
 use crate::player::playback::Playback;
 use crate::reactive::shared::Shared;
@@ -39,7 +39,8 @@ pub fn BatchPanel(
     /// The playback state.
     playback: Playback,
 ) -> impl IntoView {
-    let supports_batches = !playback.lab.metrics.is_empty() || playback.lab.experiment.is_some();
+    let WorkerJobs { has_experiment, .. } = use_context().unwrap_or_default();
+    let supports_batches = !playback.lab.metrics.is_empty() || has_experiment;
     supports_batches.then(|| {
         let batch = BatchState::new(playback);
         batch.restart_on_change();
@@ -62,7 +63,7 @@ pub fn BatchPanel(
 
         view! {
             <Collapsible class="lab-collapsible batch-panel" summary before=fallback>
-                <BatchControls batch />
+                <BatchControls batch has_experiment />
                 <BatchProgress batch />
                 <ResultsView batch />
             </Collapsible>
@@ -194,19 +195,17 @@ impl BatchState {
 
 /// The batch options and the start and cancel buttons.
 #[component]
-fn BatchControls(batch: BatchState) -> impl IntoView {
+fn BatchControls(batch: BatchState, has_experiment: bool) -> impl IntoView {
     let lab = batch.playback.lab;
     let is_busy =
         move || matches!(batch.jobs.phase.get(), JobPhase::Running | JobPhase::Restarting);
 
     let seeds = (!lab.metrics.is_empty()).then(|| view! { <SeedControls batch /> });
-    let study = lab.experiment.map(|study| {
-        let title = study(&batch.playback.whole_run_untracked()).title();
+    let study = has_experiment.then(|| {
         let start = move |_| batch.start(JobKind::Experiment);
         view! {
             <button type="button" data-command="start-study" on:click=start>
-                "Study: "
-                {title}
+                "Study: all seeds"
             </button>
         }
     });
