@@ -37,6 +37,7 @@ const SERVICE_LABS: &[&str] = &[
 /// The chunks that know the design challenges' rules.
 const DESIGNS: &[&str] = &["editor", "design_import"];
 const SERVICE_EDITORS: &[&str] = &["cache_policies", "investigation", "request_trace"];
+const OTHER_EDITORS: &[&str] = &["sql", "histories", "events", "text", "scores", "key_counts"];
 
 /// The groups of the labs bundle, smallest first.
 pub const LABS: &[Group] = &[
@@ -49,14 +50,16 @@ pub const LABS: &[Group] = &[
     Group::Only(&[&["hash_ring", "key_counts"]]),
     Group::Only(&[&["cache", "cache_policies"]]),
     Group::Only(&[&["trace_detective", "investigation"]]),
+    // These two labs have one model and one scene.
+    Group::Only(&[&["replication_lag", "session_guarantees"]]),
     Group::Only(&[DESIGNS]),
+    // The service labs don't need the charts and traces that these editors draw.
+    Group::Only(&[SERVICE_EDITORS, DESIGNS]),
     Group::Only(&[SERVICE_LABS, SERVICE_EDITORS, DESIGNS]),
     // No lesson needs the UI that only these have.
-    Group::Only(&[
-        &["workbench", "exercise", "sql", "histories", "events", "text", "scores", "key_counts"],
-        SERVICE_EDITORS,
-        DESIGNS,
-    ]),
+    Group::Only(&[&["workbench", "exercise"], OTHER_EDITORS, SERVICE_EDITORS, DESIGNS]),
+    // A figure of a scene doesn't need the reader's progress, or a lesson's UI.
+    Group::Only(&[&["lesson", "workbench", "exercise"], OTHER_EDITORS, SERVICE_EDITORS, DESIGNS]),
     // Most readers drag their first slider on the home page or in one of four lessons, so those
     // load only what they use.
     Group::AllExcept(&["clock_skew", "quorum", "hash_ring", "saga", "lesson"]),
