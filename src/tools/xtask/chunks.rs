@@ -60,6 +60,8 @@ pub const LABS: &[Group] = &[
     Group::Only(&[&["workbench", "exercise"], OTHER_EDITORS, SERVICE_EDITORS, DESIGNS]),
     // A figure of a scene doesn't need the reader's progress, or a lesson's UI.
     Group::Only(&[&["lesson", "workbench", "exercise"], OTHER_EDITORS, SERVICE_EDITORS, DESIGNS]),
+    // The SQL parser shares Unicode's case tables with these.
+    Group::Only(&[&["isolation", "sql", "workbench"], DESIGNS]),
     // Most readers drag their first slider on the home page or in one of four lessons, so those
     // load only what they use.
     Group::AllExcept(&["clock_skew", "quorum", "hash_ring", "saga", "lesson"]),

@@ -55,7 +55,7 @@ fn explain_bottleneck(largest: &Estimate, small: &[&str]) -> Explanation {
         headline += &format!(" One is enough for {}.", join_names(&names));
     }
 
-    let load = largest.name.to_lowercase();
+    let load = largest.name.to_ascii_lowercase();
     Explanation::new(headline)
         .with_callout(format!("Bottleneck: {load}, {per_machine} per machine."))
 }

@@ -31,7 +31,9 @@ fn all_served(world: &World) -> Result<(), Violation> {
     let overflow = "a shard’s queue overflowed, so it throttled requests";
     match recording.setup.label.as_str() {
         "" => violated(overflow),
-        strategy => violated(format!("with {} sharding, {overflow}", strategy.to_lowercase())),
+        strategy => {
+            violated(format!("with {} sharding, {overflow}", strategy.to_ascii_lowercase()))
+        }
     }
 }
 

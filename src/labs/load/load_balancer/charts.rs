@@ -113,7 +113,7 @@ fn sweep(policy: Policy, setup: &Setup, seed: u64) -> Curve {
         Policy::LeastConnections | Policy::PowerOfChoices => INTERVALS.map(mean),
         Policy::RoundRobin | Policy::Random | Policy::SharedQueue => [mean(0); INTERVALS.len()],
     };
-    Curve { policy, policy_name: setup.label.to_lowercase(), means }
+    Curve { policy, policy_name: setup.label.to_ascii_lowercase(), means }
 }
 
 fn mark_interval(scene: &mut Scene, chart: &Chart, interval: Micros) {

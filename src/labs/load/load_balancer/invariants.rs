@@ -33,7 +33,7 @@ fn errors_are_contained(world: &World) -> Result<(), Violation> {
                 "{} of {} requests failed with {} by the end of the run",
                 format_thousands(results.failed()),
                 format_thousands(results.started),
-                pool.setup.label.to_lowercase()
+                pool.setup.label.to_ascii_lowercase()
             ));
         }
     }

@@ -111,7 +111,7 @@ impl Outcome {
 impl PoolResult {
     fn new(pool: &Pool<'_>) -> Self {
         Self {
-            policy_name: pool.name().to_lowercase(),
+            policy_name: pool.name().to_ascii_lowercase(),
             error_rate: pool.error_rate(),
             p99: pool.results.latency.quantile(0.99),
             in_flight: pool.in_flight(),

@@ -41,7 +41,7 @@ fn check(
 ) -> Result<(), Violation> {
     for System { progress, .. } in System::all(world, world.now()) {
         if let Some(problem) = find_problem(&progress) {
-            let model = progress.model.name().to_lowercase();
+            let model = progress.model.name().to_ascii_lowercase();
             return violated(format!("the {model} {problem}"));
         }
     }

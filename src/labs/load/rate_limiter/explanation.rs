@@ -12,7 +12,7 @@ impl Outcome<'_> {
     /// Compares the selected algorithm's busiest second with the limit.
     pub fn explain(&self) -> Explanation {
         let moment = &self.moment;
-        let name = moment.algorithm.label().to_lowercase();
+        let name = moment.algorithm.label().to_ascii_lowercase();
         let peak = count_of(moment.peak.requests as u64, "request");
         let passes = format!("the {name} lets {peak} through in one second");
         let rejections = format!(

@@ -29,7 +29,7 @@ fn burst_is_bounded(world: &World) -> Result<(), Violation> {
         return Ok(());
     }
 
-    let name = recording.setup.label.to_lowercase();
+    let name = recording.setup.label.to_ascii_lowercase();
     violated(format!("the {name} let {peak} requests through in one second"))
 }
 

@@ -72,7 +72,7 @@ fn for_limiter(run: &Run) -> Vec<Offer> {
         ]);
     } else {
         offers.extend(Algorithm::ALL.map(|algorithm| {
-            let label = format!("Use a {}", algorithm.label().to_lowercase());
+            let label = format!("Use a {}", algorithm.label().to_ascii_lowercase());
             Offer::rerun(ALGORITHM.id(), label, run.with(ALGORITHM, algorithm))
         }));
     }

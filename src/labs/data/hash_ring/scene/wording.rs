@@ -129,7 +129,7 @@ pub(super) fn list_titles(moment: &Moment<'_>, rows: usize) -> [String; 2] {
         return ["Keys on each server", load].map(str::to_owned);
     }
 
-    let share = format!("Share of {}", load.to_lowercase());
+    let share = format!("Share of {}", load.to_ascii_lowercase());
     match moment.servers.len() {
         count if count > rows => {
             [format!("{share} ({rows} of {count})"), format!("{rows} of {count} servers")]

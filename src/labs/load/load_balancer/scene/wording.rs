@@ -57,7 +57,7 @@ pub(super) fn description(explanation: &Explanation, pools: &[Pool<'_>]) -> Stri
     }
 
     for pool in pools {
-        let policy = pool.name().to_lowercase();
+        let policy = pool.name().to_ascii_lowercase();
         let subject = match pool.balancers {
             1 => "A load balancer uses".to_owned(),
             count => format!("{count} load balancers use"),

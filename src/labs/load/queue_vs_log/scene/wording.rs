@@ -92,7 +92,7 @@ pub(super) fn verdict(system: &System<'_>) -> (String, Tone) {
 
 /// Describes one system in full sentences.
 pub(super) fn description(system: &System<'_>, reason: Option<&str>) -> String {
-    let mut sentences = vec![format!("In the {}:", system.model().name().to_lowercase())];
+    let mut sentences = vec![format!("In the {}:", system.model().name().to_ascii_lowercase())];
     for index in 0..system.params.workers {
         let predicate = match system.activity(index) {
             Activity::NotStarted => "hasn’t started".to_owned(),
