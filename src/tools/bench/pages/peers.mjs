@@ -60,7 +60,7 @@ function plainLine(line) {
   return line
     .replace(/^!\[.*\]\(figures\/[\w-]+\.toml.*$/, "") // Only the book can draw these diagrams.
     .replace(/^> \[!\w+[^\]]*\] ?/, "> ")
-    .replace(/\[([^\]]*)\]\((?:code|concept|design|lab|print):[^)]*\)/g, "$1")
+    .replace(/\[([^\]]*)\]\((?:code|concept|define|design|lab|print):[^)]*\)/g, "$1")
     .replace(/\[\^([\w-]+)\]/g, "[$1]")
     .replaceAll("{{", "{ {"); // VitePress would evaluate this as a template expression.
 }
