@@ -22,7 +22,7 @@ fn table(Table { title, columns, rows, note }: Table) -> Shape {
     let note = (!note.is_empty()).then(|| html! { <p class="lab-caption">{note}</p> });
 
     html! {
-        <div>
+        <div class="lab-table">
             <p class="panel-title">{title.clone()}</p>
             <div class="table" tabindex="0" role="region" aria-label={title}>
                 <table><thead><tr>{headers}</tr></thead><tbody>{rows}</tbody></table>
