@@ -4,6 +4,7 @@
 //! and doesn't shift when it hydrates. After that, only the displayed one is redrawn.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use hb_diagram::Element;
 use hb_diagram::scene::{Canvas, Scene, Stat, Target};
@@ -84,7 +85,8 @@ struct IndexedScene {
     /// The targets' keys and subjects. They have a list of their own, because updating a list can
     /// reinsert its elements, which would take the focus away from a target.
     targets: Vec<(String, ActionTarget)>,
-    elements: BTreeMap<String, Element>,
+    /// Shared, so that a part can compare its element with the previous one without copying it.
+    elements: BTreeMap<String, Arc<Element>>,
 }
 
 impl IndexedScene {
@@ -105,7 +107,7 @@ impl IndexedScene {
         }
         for (key, element) in scene.into_elements() {
             indexed.keys.push(key.clone());
-            indexed.elements.insert(key, element);
+            indexed.elements.insert(key, Arc::new(element));
         }
         indexed
     }
@@ -125,7 +127,7 @@ impl IndexedScene {
         }
 
         self.targets.push((key.clone(), subject));
-        self.elements.insert(key, element);
+        self.elements.insert(key, Arc::new(element));
     }
 
     /// Returns what the event's target selects, if anything.
@@ -153,7 +155,7 @@ fn canvas_view(
     // Most parts are the same from one frame to the next, and the memo skips those.
     let part = move |key: String| {
         let element = Memo::new(move |_| scene.read().elements.get(&key).cloned());
-        move || element.get().map(Shape::from)
+        move || element.get().map(Arc::unwrap_or_clone).map(Shape::from)
     };
 
     let select = move |event: &web_sys::Event| {
