@@ -24,12 +24,6 @@ use std::fmt::Debug;
 
 /// A set of runs that executes incrementally.
 pub trait Batch: Debug + Send {
-    /// Returns a short title for the batch's button. It is read while the page is built, so
-    /// constructing a batch must be cheap.
-    fn title(&self) -> String {
-        "all seeds".to_owned()
-    }
-
     /// Returns the total number of runs.
     fn total(&self) -> u64;
 

@@ -28,10 +28,6 @@ impl ModelCheckJob {
 }
 
 impl Batch for ModelCheckJob {
-    fn title(&self) -> String {
-        "search".to_owned()
-    }
-
     /// Returns the state limit while the search is running, and the actual number of states
     /// afterward.
     fn total(&self) -> u64 {

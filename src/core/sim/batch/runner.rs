@@ -50,7 +50,7 @@ impl JobRunner {
     ///
     /// # Errors
     /// Returns a failure report that explains the problem and how to fix it.
-    pub fn handle_request(&mut self, request: Request, clock: Clock<'_>) -> Result<(), Report> {
+    fn handle_request(&mut self, request: Request, clock: Clock<'_>) -> Result<(), Report> {
         match request {
             Request::Start(job) => self.start(&job, clock()),
             Request::Cancel(id) => {
