@@ -4,10 +4,10 @@ use std::borrow::Borrow;
 
 pub use hb_theory::prose::{count_of, format_thousands};
 
-/// Capitalizes the first letter of `text`.
+/// Capitalizes the first letter of `text`, if it's ASCII. Unicode's table would be in every bundle.
 pub fn capitalize(text: &str) -> String {
     let mut chars = text.chars();
-    let first = chars.next().into_iter().flat_map(char::to_uppercase);
+    let first = chars.next().into_iter().map(|letter| letter.to_ascii_uppercase());
     first.chain(chars).collect()
 }
 
