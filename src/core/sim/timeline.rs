@@ -51,7 +51,7 @@ pub fn marks(run: &Run, history: &dyn DynHistory) -> Vec<Mark> {
         Vec::from_iter(faults.filter_map(|index| event_mark(index, MarkKind::Intervention)));
     for actions in run.actions.chunk_by(|first, second| second.at <= first.at.plus(ACTION_SLACK)) {
         if !is_futile_fault(history, actions) {
-            add_actions(&mut marks, run, actions);
+            add_actions(&mut marks, run, history, actions);
         }
     }
 
@@ -87,11 +87,11 @@ fn is_futile_fault(history: &dyn DynHistory, actions: &[Action]) -> bool {
 }
 
 /// Marks actions that happen at about the same time, unless each has a fault's mark already.
-fn add_actions(marks: &mut Vec<Mark>, run: &Run, actions: &[Action]) {
+fn add_actions(marks: &mut Vec<Mark>, run: &Run, history: &dyn DynHistory, actions: &[Action]) {
     let Some((first, last)) = actions.first().zip(actions.last()) else { return };
     let period = first.at..=last.at.plus(ACTION_SLACK);
     let mut faults = Vec::from_iter(marks.extract_if(.., |mark| period.contains(&mark.at)));
-    let own_marks = actions.iter().map(|action| action_mark(run, action));
+    let own_marks = actions.iter().map(|action| action_mark(run, history, action));
 
     // Nothing says which action caused which fault, so it's all of one list or all of the other.
     if faults.len() < actions.len() {
@@ -105,9 +105,9 @@ fn add_actions(marks: &mut Vec<Mark>, run: &Run, actions: &[Action]) {
     marks.append(&mut faults);
 }
 
-fn action_mark(run: &Run, action: &Action) -> Mark {
+fn action_mark(run: &Run, history: &dyn DynHistory, action: &Action) -> Mark {
     let description = describe_action(run, action);
-    let sentence = as_sentence(&description);
+    let sentence = as_sentence(&name_message(&description, history, action));
     let label = match (action.on, run.lab.action(action.kind)) {
         (ActionTarget::Node(_), _) | (_, None) => description,
         (_, Some(kind)) => kind.label.to_owned(),
@@ -115,11 +115,30 @@ fn action_mark(run: &Run, action: &Action) -> Mark {
     Mark { at: action.at, kind: MarkKind::Intervention, label: Some(label), sentence }
 }
 
+/// Adds a message's route and contents to its number in the description of an action on it.
+fn name_message(description: &str, history: &dyn DynHistory, action: &Action) -> String {
+    let ActionTarget::Message(target) = action.on else { return description.to_owned() };
+
+    let in_flight = history.messages_at(action.at.minus(Micros(1)));
+    match in_flight.iter().find(|(id, _)| *id == target) {
+        Some((_, name)) => description.replacen(&format!(": m{target}"), &format!(" {name}"), 1),
+        None => description.to_owned(),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::link;
     use crate::protocol::sample::LAB;
+
+    #[test]
+    fn a_dropped_message_is_named() {
+        let run = link::decode_strict(&LAB, "do=5ms:greet:n1,6ms:drop:m1,6ms:greet:n2").unwrap();
+        let marks = marks(&run, (LAB.engine.history)(&run).as_ref());
+        let drop = marks.iter().find(|mark| mark.sentence.starts_with("Drop")).unwrap();
+        assert_eq!(drop.sentence, "Drop m1, node 1 to node 2: hello from n1.");
+    }
 
     #[test]
     fn each_action_is_marked_once_even_after_its_fault_has_ended() {
