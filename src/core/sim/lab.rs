@@ -51,6 +51,9 @@ pub struct Lab {
     pub inline_overrides: &'static [ParameterOverride],
     /// Returns the value that another parameter forces on the given one, if any.
     pub forced_value: fn(&Config, &Parameter) -> Option<ForcedValue>,
+    /// Returns the highest value that a control offers, if other settings limit it. By default,
+    /// that is the value of the parameter that caps it.
+    pub upper_bound: fn(&Config, &Parameter) -> Option<i64>,
     /// Returns the label of a menu's option in a configuration, or `None` to leave the option out.
     pub option_label: fn(&Config, &Parameter, &Choice) -> Option<&'static str>,
     /// The actions available during a run.
@@ -130,6 +133,7 @@ impl Lab {
             uses_seed: true,
             inline_overrides: &[],
             forced_value: |_, _| None,
+            upper_bound: |config, parameter| parameter.capped_by.map(|other| config.get(other)),
             option_label: |_, _, option| Some(option.label),
             actions: &[],
             scenarios: &[],

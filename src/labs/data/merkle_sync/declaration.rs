@@ -10,6 +10,7 @@ pub static LAB: Lab = Lab {
                without sending every key?",
     parameters: params::PARAMETERS,
     key_parameters: &[params::DIFFERENCES.id(), params::LEVELS.id()],
+    upper_bound: params::upper_bound,
     slowdown: 50,
     node_name: |_, node| offers::name(node).to_owned(),
     scenarios: SCENARIOS,

@@ -6,7 +6,7 @@ use hb_sim::{Config, Parameter, Unit, choices, parameters};
 
 parameters! {
     DIFFERENCES: u32 = Parameter::stops("differences", "Differing keys", Unit::Count, 10)
-        .with_stops(&[0, 1, 2, 3, 5, 10, 20, 30, 50, 100, 150, 200, 300, 500, 1_024])
+        .with_stops(&[0, 1, 2, 3, 5, 8, 10, 20, 30, 50, 100, 150, 200, 300, 500, 1_024])
         .help("Number of keys for which the second replica missed a write.");
     LEVELS: u32 = Parameter::count("levels", "Tree depth", (1, 10), 10)
         .help(
@@ -63,8 +63,6 @@ pub struct Params {
     pub levels: u32,
     /// The size of a key and its value, in bytes.
     pub entry_size: u32,
-    /// Whether the settings ask for more differences or levels than the keys allow.
-    pub is_capped: bool,
 }
 
 impl Params {
@@ -81,7 +79,6 @@ impl Params {
             selected_key: config.get(KEY) % keys,
             levels: config.get(LEVELS).min(keys.ilog2()),
             entry_size: config.get(SIZE),
-            is_capped: config.get(DIFFERENCES) > keys || config.get(LEVELS) > keys.ilog2(),
         }
     }
 
@@ -114,4 +111,11 @@ impl Params {
 
         1.0 + 2.0 * (0..self.levels).map(differing_nodes).sum::<f64>()
     }
+}
+
+/// Limits the sliders to what the tree can hold.
+pub(super) fn upper_bound(config: &Config, parameter: &Parameter) -> Option<i64> {
+    let keys = Params::from_config(config).keys;
+    let bounds = [(DIFFERENCES.id(), keys), (LEVELS.id(), keys.ilog2())];
+    bounds.into_iter().find(|(id, _)| *id == parameter.id).map(|(_, bound)| bound.into())
 }

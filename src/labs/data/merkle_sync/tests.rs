@@ -64,3 +64,12 @@ fn each_invariant_can_be_violated() {
 fn identical_replicas_do_not_test_the_search() {
     assert_eq!(invariant_status("differences=0", FINDS_ALL), hb_sim::InvariantStatus::NotTested);
 }
+
+#[test]
+fn the_sliders_stop_at_the_size_of_the_tree() {
+    let bound = |link, id| (LAB.upper_bound)(&parse_run(link).config, LAB.parameter(id).unwrap());
+
+    assert_eq!(bound("keys=8", "differences"), Some(8));
+    assert_eq!(bound("keys=8", "levels"), Some(3));
+    assert_eq!(bound("keys=1024", "levels"), Some(10));
+}

@@ -151,7 +151,7 @@ fn Control(playback: Playback, parameter: &'static Parameter, is_main: bool) -> 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct ParameterState {
     value: i64,
-    /// The value of the parameter that bounds this one.
+    /// The limit that other parameters put on this one.
     upper_bound: Option<i64>,
     is_relevant: bool,
 }
@@ -160,7 +160,7 @@ impl ParameterState {
     fn read(playback: Playback, parameter: &Parameter) -> Self {
         Self {
             value: playback.value(parameter),
-            upper_bound: parameter.capped_by.map(|other| playback.value(other)),
+            upper_bound: playback.upper_bound(parameter),
             is_relevant: playback.is_parameter_active(parameter),
         }
     }

@@ -301,6 +301,11 @@ impl Playback {
         self.spec.with(|spec| self.lab.effective_value(&spec.config, parameter))
     }
 
+    /// Returns the highest value that a parameter's control offers, if other settings limit it.
+    pub(crate) fn upper_bound(&self, parameter: &Parameter) -> Option<i64> {
+        self.spec.with(|spec| (self.lab.upper_bound)(&spec.config, parameter))
+    }
+
     /// Returns whether a parameter has any effect in this run.
     #[must_use]
     pub fn is_parameter_active(&self, parameter: &Parameter) -> bool {

@@ -79,13 +79,6 @@ pub fn stats(history: &History<MerkleSync>, at: Micros) -> Vec<Stat> {
         stats.push(Stat::new("Hash round trips", world.rounds().to_string(), Tone::Ink));
         stats.push(Stat::new("Data sent", format_bytes(world.bytes_sent()), Tone::Ink));
     }
-
-    // The sliders still show the larger numbers.
-    let params = world.params();
-    if params.is_capped {
-        let settings = format!("{} stale, depth {}", params.differences, params.levels);
-        stats.push(Stat::new("Settings capped at", settings, Tone::Ink));
-    }
     stats
 }
 

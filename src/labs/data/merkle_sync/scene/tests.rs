@@ -49,15 +49,3 @@ fn overstreaming_is_explained() {
     let scene = final_scene("differences=1;levels=5");
     assert_eq!(scene.text_of("callout").unwrap(), "Leaves are sent whole: 32 keys to repair 1.");
 }
-
-#[test]
-fn settings_that_exceed_the_keys_are_shown_as_capped() {
-    let cap = |link| {
-        let stats = stats(&simulate(link), Micros::ZERO);
-        stats.into_iter().find(|stat| stat.label == "Settings capped at").map(|stat| stat.value)
-    };
-
-    assert_eq!(cap("scenario=eight"), None);
-    assert_eq!(cap("scenario=eight;differences=10").unwrap(), "8 stale, depth 3");
-    assert_eq!(cap("scenario=eight;levels=10").unwrap(), "1 stale, depth 3");
-}
