@@ -249,6 +249,19 @@ fn wrong_designs_fail_and_other_sensible_designs_pass() {
     assert!(surprises.is_empty(), "{surprises:#?}");
 }
 
+/// Returns whether a design's worst failure is the requirement in its file's `# Fails:` comment.
+/// Unless that happens in the main test, `# Under:` names the hazard or the earlier stage.
+fn fails_as_labeled(file: &str, grade: &Grade) -> bool {
+    let comment = |prefix: &str| file.lines().find_map(|line| line.strip_prefix(prefix));
+    let Some(requirement) = comment("# Fails: ") else { return false };
+    let Some(worst) = grade.worst else { return false };
+
+    let verdict = &grade.verdicts[worst];
+    let Some(criterion) = comment("# Under: ") else { return verdict.label == requirement };
+    let explanation = &verdict.evidence.as_ref().unwrap().explanation;
+    verdict.label == criterion && explanation.ends_with(&format!("“{requirement}.”"))
+}
+
 /// Each design is a file named `CHALLENGE--STAGE--name.toml`, with the reason on its first line.
 #[test]
 #[ignore = "slow: make ci"]
@@ -262,7 +275,9 @@ fn reviewed_designs_get_the_grade_that_they_were_labeled_with() {
             let design = challenge.parse_design(&text).unwrap();
 
             let grade = grade(&challenge, stage_index(&challenge, stage), &design);
-            if grade.passed() != should_pass {
+            let is_expected =
+                if should_pass { grade.passed() } else { fails_as_labeled(&text, &grade) };
+            if !is_expected {
                 surprises.push(format!("{label}/{name}: {}", grade.headline));
             }
         }
