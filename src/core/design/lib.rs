@@ -66,6 +66,7 @@ mod improvement;
 pub mod job;
 pub mod link;
 mod prices;
+#[path = "hazard/planner.rs"]
 mod probes;
 mod remedy;
 mod requirement;
