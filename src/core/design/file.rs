@@ -183,6 +183,7 @@ impl DesignChallenge {
         };
         match hazard.failure {
             HazardKind::Quiet | HazardKind::Expiry => Ok(()),
+            kind if kind.is_standard() => Ok(()),
             HazardKind::StalledReplication => only(Tier::Database),
             HazardKind::Reordering => only(Tier::Broker),
             _ => field.ensure(!tiers.is_empty(), "add `every` or `component`"),

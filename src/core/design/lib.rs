@@ -27,8 +27,8 @@
 //!
 //! - A `DesignChallenge` (`challenge.rs`) is parsed from one file in `content/design-challenges/`,
 //!   and `rules.rs` defines what the reader can't change.
-//! - `hazard.rs` derives faults from the reader's design, `probes/` derives the small tests that
-//!   every last stage gets, and `timers.rs` says how long to wait for leftover work.
+//! - `hazard/` derives the runs that test each kind of failure from the reader's design, and
+//!   `timers.rs` says how long to wait for leftover work.
 //! - `grade/` runs a stage's tests until one fails, and `grade/diagnosis/` explains that failure.
 //!   `topic.rs` lists the kinds of causes, and `remedy.rs` lists the changes to recommend.
 //! - `edit/` has the editor's operations. To expose another setting, declare it in
@@ -66,8 +66,6 @@ mod improvement;
 pub mod job;
 pub mod link;
 mod prices;
-#[path = "hazard/planner.rs"]
-mod probes;
 mod remedy;
 mod requirement;
 mod rules;

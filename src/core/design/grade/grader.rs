@@ -3,7 +3,6 @@
 use std::borrow::Cow;
 
 use hb_service_sim::{Design, Error, Experiment, Field, RequestId, Sampling, Simulation};
-use hb_theory::Micros;
 
 use super::{
     Evidence, Grade, SEEDS, Verdict,
@@ -11,22 +10,19 @@ use super::{
     run::{Conditions, Finding, FinishedRun},
 };
 use crate::{
-    Check, DesignChallenge, Requirement, Stage,
+    Check, DesignChallenge, Hazard, Requirement, Stage,
     job::run_to_end,
-    probes::{Probe, probes},
     text::{count, sentence},
     timers::{self, LONGEST_TIMER},
 };
 
 /// The most events in a run, which bounds the time and memory that a hostile design can take.
 const WORK_LIMIT: u64 = 20_000_000;
-/// The time from the warmup to a hazard. A shorter warmup is also rounded up to this.
-const LEAD_IN: Micros = Micros::from_secs(2);
 
 /// One simulation, and how to judge it.
 struct Trial<'a> {
     stage: &'a Stage,
-    /// The stage's requirements, unless this is a probe.
+    /// The stage's requirements, unless a hazard has its own.
     requirements: Cow<'a, [Requirement]>,
     conditions: Conditions,
     /// The start of a sentence about it, unless it's the main test.
@@ -69,24 +65,9 @@ struct Suite<'a> {
     trials: Vec<Trial<'a>>,
 }
 
-impl<'a> Suite<'a> {
-    fn of_probe(probe: Probe, stage: &'a Stage, seed: u64) -> Self {
-        let trials = probe.runs.into_iter().map(|(run, requirements)| Trial {
-            stage,
-            requirements: Cow::Owned(requirements),
-            conditions: run.conditions,
-            situation: Some(format!("when {}", run.situation)),
-            has_budget: false,
-            experiment: run.experiment,
-            seed,
-        });
-        Self { label: probe.label, trials: trials.collect() }
-    }
-}
-
 impl DesignChallenge {
     /// Lists what the stage with this index checks: its requirements, the failures that it must
-    /// survive, the earlier stages, and in the last stage, the probes.
+    /// survive, the earlier stages, and in the last stage, the standard hazards.
     ///
     /// # Errors
     ///
@@ -117,6 +98,31 @@ impl DesignChallenge {
         })
     }
 
+    /// Returns the main test without its scripted faults.
+    fn calm_test(&self, stage: usize, design: &Design, seed: u64) -> Result<Trial<'_>, Error> {
+        let main = self.main_test(stage, design, seed)?;
+        Ok(Trial {
+            conditions: Conditions::Calm,
+            situation: Some("when nothing failed".to_owned()),
+            has_budget: false,
+            experiment: Experiment { faults: Vec::new(), ..main.experiment },
+            ..main
+        })
+    }
+
+    /// Returns a run for each way in which a hazard can disturb the `calm` test.
+    fn hazard_suite<'a>(&self, hazard: &Hazard, calm: &Trial<'a>) -> Suite<'a> {
+        let runs = hazard.runs(self, calm.stage, &calm.experiment);
+        let trials = runs.into_iter().map(|run| Trial {
+            requirements: Cow::Owned(run.requirements),
+            conditions: run.conditions,
+            situation: Some(format!("when {}", run.situation)),
+            experiment: run.experiment,
+            ..*calm
+        });
+        Suite { label: hazard.label(), trials: trials.collect() }
+    }
+
     /// Lists the runs that a stage makes without its scripted faults.
     fn own_suites(
         &self,
@@ -124,34 +130,17 @@ impl DesignChallenge {
         design: &Design,
         seed: u64,
     ) -> Result<Vec<Suite<'_>>, Error> {
-        let Trial { stage, experiment, .. } = self.main_test(stage, design, seed)?;
-        let calm = Experiment { faults: Vec::new(), ..experiment };
-        let trial = |conditions, situation: &str, experiment| Trial {
-            stage,
-            requirements: Cow::from(&stage.requirements),
-            conditions,
-            situation: Some(format!("when {situation}")),
-            has_budget: false,
-            experiment,
-            seed,
-        };
-        let mut suites = Vec::new();
+        let calm = self.calm_test(stage, design, seed)?;
+        let stage = calm.stage;
+        let mut suites: Vec<_> =
+            stage.survives.iter().map(|hazard| self.hazard_suite(hazard, &calm)).collect();
 
         // A requirement that excuses part of the run must hold throughout if nothing goes wrong.
         let has_period =
             |requirement: &Requirement| requirement.from.is_some() || requirement.until.is_some();
         if !stage.faults.is_empty() && stage.requirements.iter().any(has_period) {
-            suites.push(Suite {
-                label: "Meets its targets throughout when nothing fails".to_owned(),
-                trials: vec![trial(Conditions::Calm, "nothing failed", calm.clone())],
-            });
-        }
-
-        let onset = stage.warmup.max(LEAD_IN).plus(LEAD_IN);
-        for hazard in &stage.survives {
-            let runs = hazard.runs(self, &calm, onset).into_iter();
-            let trials = runs.map(|run| trial(run.conditions, &run.situation, run.experiment));
-            suites.push(Suite { label: hazard.label(), trials: trials.collect() });
+            let label = "Meets its targets throughout when nothing fails".to_owned();
+            suites.insert(0, Suite { label, trials: vec![calm] });
         }
         Ok(suites)
     }
@@ -189,8 +178,8 @@ impl DesignChallenge {
         }
 
         if stage + 1 == self.stages.len() {
-            let probes = probes(self, &self.prepare(design)?).into_iter();
-            suites.extend(probes.map(|probe| Suite::of_probe(probe, &self.stages[stage], seed)));
+            let calm = self.calm_test(stage, design, seed)?;
+            suites.extend(Hazard::standard().map(|hazard| self.hazard_suite(&hazard, &calm)));
         }
         Ok(suites)
     }

@@ -1,19 +1,21 @@
-//! The probe that looks for cached values that are never replaced.
+//! The hazard that looks for cached values that are never replaced.
 
 use hb_service_sim::{Design, Fault, Traffic};
 use hb_theory::Micros;
 
-use super::{LONGEST_USEFUL_TTL, ONSET, Planner, ProbeRun, RATE, SECOND, experiment};
+use super::{
+    HazardRun,
+    planner::{LONGEST_USEFUL_TTL, ONSET, Planner, RATE, SECOND, experiment},
+};
 use crate::{
     Check, Requirement,
     grade::run::Conditions,
-    hazard::HazardRun,
     timers::{self, LONGEST_TIMER},
 };
 
 impl Planner<'_> {
     /// Checks that caches notice writes: soon if nothing fails, and in the end after a restart.
-    pub(super) fn outdated_caches(&self) -> Vec<ProbeRun> {
+    pub(super) fn outdated_caches(&self) -> Vec<HazardRun> {
         if self.design.caches.is_empty() {
             return Vec::new();
         }
@@ -57,7 +59,7 @@ impl Planner<'_> {
         wait: Micros,
         faults: Vec<Fault>,
         situation: &str,
-    ) -> Option<ProbeRun> {
+    ) -> Option<HazardRun> {
         let later = ONSET.plus(SECOND).plus(wait);
 
         let mut traffic = Vec::new();
@@ -82,11 +84,11 @@ impl Planner<'_> {
             requirements.push(Requirement { source: Some(traffic.len() - 1), ..requirement });
         }
 
-        let hazard_run = HazardRun {
+        (!requirements.is_empty()).then(|| HazardRun {
             situation: situation.to_owned(),
             experiment: experiment(design, traffic, faults),
+            requirements,
             conditions: Conditions::DataOnly,
-        };
-        (!requirements.is_empty()).then_some((hazard_run, requirements))
+        })
     }
 }

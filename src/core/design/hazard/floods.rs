@@ -1,13 +1,15 @@
-//! The probe that counts retries against a failing component.
+//! The hazard that counts retries against a failing component.
 
 use hb_service_sim::{Design, Fault, FaultKind, Keys};
 use hb_theory::Micros;
 
-use super::{ONSET, Planner, ProbeRun, RATE, SECOND, experiment, pace_logs, require};
+use super::{
+    HazardRun,
+    planner::{ONSET, Planner, RATE, SECOND, experiment, pace_logs, require},
+};
 use crate::{
     Check,
     grade::run::Conditions,
-    hazard::HazardRun,
     walk::{self, Component},
 };
 
@@ -28,7 +30,7 @@ struct FloodLimit {
 
 impl Planner<'_> {
     /// Fails each component briefly, and counts the calls that it gets in that time.
-    pub(super) fn floods(&self) -> Vec<ProbeRun> {
+    pub(super) fn floods(&self) -> Vec<HazardRun> {
         // Without fan-outs, every call after a request's first is a retry.
         let mut design = pace_logs(self.design.clone());
         for (call, _) in walk::all_calls_mut(&mut design) {
@@ -51,7 +53,7 @@ impl Planner<'_> {
         design: &Design,
         target: &Component<'_>,
         limit: FloodLimit,
-    ) -> [ProbeRun; 2] {
+    ) -> [HazardRun; 2] {
         let FloodLimit { outage, failed_calls } = limit;
 
         // Endpoints use different keys, so that none fills a cache for another.
@@ -71,12 +73,12 @@ impl Planner<'_> {
             [(FaultKind::ErrorRate(1.0), "returned errors"), (FaultKind::Crash, "was down")];
         failures.map(|(kind, event)| {
             let fault = Fault::new(ONSET, kind, target.name).lasting(outage);
-            let hazard_run = HazardRun {
+            HazardRun {
                 situation: format!("{callee} {event} for {outage}"),
                 experiment: experiment(design.clone(), traffic.clone(), vec![fault]),
+                requirements: vec![requirement.clone()],
                 conditions: Conditions::DataOnly,
-            };
-            (hazard_run, vec![requirement.clone()])
+            }
         })
     }
 }

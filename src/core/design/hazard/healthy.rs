@@ -1,13 +1,15 @@
-//! Probes in which nothing fails.
+//! Hazards in which nothing fails.
 
 use hb_service_sim::{Condition, Keys, Step, Traffic};
 use hb_theory::Micros;
 
-use super::{Entry, ONSET, Planner, ProbeRun, experiment};
+use super::{
+    HazardRun,
+    planner::{Entry, ONSET, Planner, experiment},
+};
 use crate::{
     Check, Requirement, Tier,
     grade::run::Conditions,
-    hazard::HazardRun,
     text, timers,
     walk::{self, Component, component_of},
 };
@@ -17,14 +19,14 @@ use crate::{
 const HEDGED_PERCENT: f64 = 25.0;
 /// The most calls to an external service for any request when nothing fails.
 const MOST_EXTERNAL_CALLS: usize = 3;
-/// The highest `stop-unless` limit in the probe of a busy key, which therefore reaches every limit.
+/// The highest `stop-unless` limit in the run with a busy key, which therefore reaches every limit.
 const HIGHEST_LIMIT: u32 = 3;
 /// Requests per second for a busy key. Each request finishes before the next one starts.
 const BUSY_KEY_RATE: f64 = 1.0;
 
 impl<'a> Planner<'a> {
     /// Sends light traffic without faults, and looks for writes and calls that nothing requires.
-    pub(super) fn side_effects(&self) -> Vec<ProbeRun> {
+    pub(super) fn side_effects(&self) -> Vec<HazardRun> {
         let mut requirements = self.no_stray_writes();
         for service in self.targets() {
             if service.tier == Tier::Service && self.challenge.is_external(service.name) {
@@ -35,12 +37,12 @@ impl<'a> Planner<'a> {
         }
 
         let traffic = self.steady_traffic(Micros::ZERO, ONSET);
-        let hazard_run = HazardRun {
+        vec![HazardRun {
             situation: "every endpoint had light traffic".to_owned(),
             experiment: timers::wait_for_all(experiment(self.design.clone(), traffic, Vec::new())),
+            requirements,
             conditions: Conditions::Calm,
-        };
-        vec![(hazard_run, requirements)]
+        }]
     }
 
     /// Forbids each endpoint to change the starting databases that no requirement has it write to.
@@ -100,7 +102,7 @@ impl<'a> Planner<'a> {
     }
 
     /// Sends each endpoint enough requests for one key to pass every `stop-unless` limit.
-    pub(super) fn busy_key(&self) -> Vec<ProbeRun> {
+    pub(super) fn busy_key(&self) -> Vec<HazardRun> {
         let mut design = self.design.clone();
         for step in walk::programs_of_design_mut(&mut design).flatten() {
             if let Step::StopUnless(Condition::AtMost(limit) | Condition::AtLeast(limit)) = step {
@@ -119,11 +121,11 @@ impl<'a> Planner<'a> {
         });
 
         let key = &self.challenge.key;
-        let hazard_run = HazardRun {
+        vec![HazardRun {
             situation: format!("one {key} passed a stop-unless limit (lowered to {HIGHEST_LIMIT})"),
             experiment: timers::wait_for_all(experiment(design, traffic.collect(), Vec::new())),
+            requirements: self.promises().collect(),
             conditions: Conditions::AcceptedOnly,
-        };
-        vec![(hazard_run, self.promises().collect())]
+        }]
     }
 }

@@ -1,25 +1,25 @@
-//! Probes in which a request stops partway, and its user gives up.
+//! Hazards in which a request stops partway, and its user gives up.
 
 use hb_service_sim::{Design, Fault, FaultKind, Step};
 use hb_theory::Micros;
 
 use super::{
-    LEAD, LONGEST_USEFUL_TTL, ONSET, Planner, ProbeRun, RATE, SECOND, experiment, pace_logs,
+    HazardRun, faults,
+    planner::{LEAD, LONGEST_USEFUL_TTL, ONSET, Planner, RATE, SECOND, experiment, pace_logs},
 };
 use crate::{
     Check,
     grade::run::Conditions,
-    hazard::{self, HazardRun},
     timers,
     walk::{self, Component, component_of},
 };
 
-/// When a probe interrupts the requests that started at [`ONSET`].
+/// When a restart interrupts the requests that started at [`ONSET`].
 const INTERRUPTION: Micros = Micros(ONSET.0 + SECOND.0 / 2);
 
 impl Planner<'_> {
     /// Interrupts requests that compete for keys, and asks for the same keys after every timer.
-    pub(super) fn abandoned_claims(&self) -> Vec<ProbeRun> {
+    pub(super) fn abandoned_claims(&self) -> Vec<HazardRun> {
         let mut design = self.without_client_retries();
         let tables = design.databases.iter_mut().flat_map(|database| &mut database.tables);
         for table in tables {
@@ -43,19 +43,19 @@ impl Planner<'_> {
             let rounds = [ONSET, later];
             let traffic = rounds.map(|start| entry.traffic(RATE.into(), start, start.plus(SECOND)));
             let experiment = experiment(design.clone(), traffic.into(), self.interruption());
-            let hazard_run = HazardRun {
+            runs.push(HazardRun {
                 situation: "users gave up after a restart, and others came much later".to_owned(),
                 experiment: timers::wait_for_all(experiment),
+                requirements: vec![requirement],
                 conditions: Conditions::Calm,
-            };
-            runs.push((hazard_run, vec![requirement]));
+            });
         }
         runs
     }
 
     /// Sends requests that compete for keys during an outage of each component. One that fails
     /// must not keep its key from others.
-    pub(super) fn failed_claims(&self) -> Vec<ProbeRun> {
+    pub(super) fn failed_claims(&self) -> Vec<HazardRun> {
         let mut traffic = Vec::new();
         let mut requirements = Vec::new();
         for &entry in &self.entries {
@@ -75,21 +75,20 @@ impl Planner<'_> {
         }
 
         let run = |target: Component<'_>| {
-            let outage = Fault::new(ONSET, FaultKind::ErrorRate(1.0), target.name);
-            let faults = vec![outage.lasting(SECOND)];
+            let faults = vec![faults::outage(&target, ONSET, SECOND)];
             let experiment = experiment(self.without_client_retries(), traffic.clone(), faults);
-            let hazard_run = HazardRun {
+            HazardRun {
                 situation: format!("{} had an outage, and users gave up", target.phrase()),
                 experiment: timers::wait_for_all(experiment),
+                requirements: requirements.clone(),
                 conditions: Conditions::DataOnly,
-            };
-            (hazard_run, requirements.clone())
+            }
         };
         self.targets().map(run).collect()
     }
 
     /// Interrupts requests, and then fails each component that a job has to undo work in.
-    pub(super) fn failed_undos(&self) -> Vec<ProbeRun> {
+    pub(super) fn failed_undos(&self) -> Vec<HazardRun> {
         let mut design = self.without_client_retries();
         let first_attempts = timers::shorten(&mut design);
 
@@ -104,21 +103,20 @@ impl Planner<'_> {
         };
 
         let run = |target: Component<'_>| {
-            let outage = Fault::new(INTERRUPTION, FaultKind::ErrorRate(1.0), target.name);
             let mut faults = self.interrupt_calls_to([target.name]);
-            faults.push(outage.lasting(first_attempts));
+            faults.push(faults::outage(&target, INTERRUPTION, first_attempts));
 
             let traffic = self.steady_traffic(ONSET, INTERRUPTION);
             let mut experiment = experiment(design.clone(), traffic, faults);
             experiment.workload.duration = INTERRUPTION.plus(first_attempts);
 
             let callee = target.phrase();
-            let hazard_run = HazardRun {
+            HazardRun {
                 situation: format!("services restarted, and then {callee} had an outage"),
                 experiment: timers::wait_for_all(experiment),
+                requirements: self.promises().collect(),
                 conditions: Conditions::DataOnly,
-            };
-            (hazard_run, self.promises().collect())
+            }
         };
         self.targets().filter(is_undone).map(run).collect()
     }
@@ -134,7 +132,7 @@ impl Planner<'_> {
         let late = FaultKind::LateResponses { share: 1.0, delay: LEAD };
         let delay = |name| Fault::new(INTERRUPTION.minus(LEAD), late, name).lasting(LEAD);
 
-        let restarts = hazard::restart_services(self.challenge, self.design, INTERRUPTION);
+        let restarts = faults::restart_services(self.challenge, self.design, INTERRUPTION);
         delayed.into_iter().map(delay).chain(restarts).collect()
     }
 

@@ -1,23 +1,25 @@
-//! Probes in which one component is slow, is down for a long time, or fails over.
+//! Hazards in which one component is slow, is down for a long time, or fails over.
 
 use std::collections::BTreeSet;
 
 use hb_service_sim::{Arrivals, Design, Fault, FaultKind, Replication, Step};
 use hb_theory::Micros;
 
-use super::{Entry, LEAD, ONSET, Planner, ProbeRun, RATE, SECOND, experiment, pace_logs};
+use super::{
+    HazardRun, faults,
+    planner::{Entry, LEAD, ONSET, Planner, RATE, SECOND, experiment, pace_logs},
+};
 use crate::{
     Check, Requirement, Tier,
     grade::run::Conditions,
-    hazard::{self, HazardRun},
     timers,
     walk::{self, Component, component_of},
 };
 
 /// How late a slow component's responses are.
-const SLOWNESS: Micros = Micros::from_millis(300);
+pub(super) const SLOWNESS: Micros = Micros::from_millis(300);
 /// The outage that accepted work must survive. A broker may dead-letter a message after that.
-const LONG_OUTAGE: Micros = Micros::from_secs(60);
+pub(super) const LONG_OUTAGE: Micros = Micros::from_secs(60);
 /// The time between requests for most of a long outage.
 const STRIDE: Micros = Micros::from_secs(10);
 /// Requests per second to each endpoint as a long outage ends.
@@ -28,7 +30,7 @@ const MOST_TIMERS: usize = 6;
 impl Planner<'_> {
     /// Delays every response from each component, for longer than any client retries. A timeout
     /// that leaves no margin then hides the outcome of every attempt.
-    pub(super) fn slow_components(&self) -> Vec<ProbeRun> {
+    pub(super) fn slow_components(&self) -> Vec<HazardRun> {
         // Nothing is lost or restarted, so even approximate totals must add up.
         let is_total = |requirement: &&Requirement| matches!(requirement.check, Check::AddsUp(_));
         let totals = self.requirements.iter().copied().filter(is_total).cloned();
@@ -45,18 +47,18 @@ impl Planner<'_> {
 
             let mut experiment = experiment(pace_logs(self.design.clone()), traffic, vec![fault]);
             experiment.workload.duration = ONSET.plus(LONG_OUTAGE);
-            let hazard_run = HazardRun {
+            HazardRun {
                 situation: format!("{} took {SLOWNESS} longer to respond", target.phrase()),
                 experiment: timers::wait_for_all(experiment),
+                requirements: requirements.clone(),
                 conditions: Conditions::Calm,
-            };
-            (hazard_run, requirements.clone())
+            }
         };
         self.targets().map(run).collect()
     }
 
     /// Fails each component for [`LONG_OUTAGE`], and then for just longer than each table's timers.
-    pub(super) fn long_outages(&self) -> Vec<ProbeRun> {
+    pub(super) fn long_outages(&self) -> Vec<HazardRun> {
         let mut design = pace_logs(self.design.clone());
         timers::shorten(&mut design);
         self.shrink_lossy_brokers(&mut design);
@@ -84,11 +86,10 @@ impl Planner<'_> {
         runs
     }
 
-    /// Makes a probe's light traffic fill each broker that the stage's traffic would fill in a
+    /// Makes light traffic fill each broker that the stage's traffic would fill in a
     /// [`LONG_OUTAGE`], if its publishers ignore failures.
     fn shrink_lossy_brokers(&self, design: &mut Design) {
-        let stage = self.challenge.stages.last();
-        let sources = stage.iter().flat_map(|stage| &stage.workload.traffic);
+        let sources = self.stage.workload.traffic.iter();
         let rates = sources.filter_map(|source| match source.arrivals {
             Arrivals::Constant(rate) | Arrivals::Poisson(rate) if source.start == Micros::ZERO => {
                 Some(rate)
@@ -110,7 +111,7 @@ impl Planner<'_> {
     }
 
     /// Returns one run for each target, in which every call to it fails for `length`.
-    fn outages(&self, design: &Design, length: Micros) -> Vec<ProbeRun> {
+    fn outages(&self, design: &Design, length: Micros) -> Vec<HazardRun> {
         // The outage starts in the middle of some requests. When it ends, others of every age are
         // waiting.
         let end = ONSET.plus(length);
@@ -125,26 +126,27 @@ impl Planner<'_> {
         let traffic: Vec<_> = self.entries.iter().flat_map(sources).collect();
 
         let run = |target: Component<'_>| {
-            let outage = Fault::new(ONSET, FaultKind::ErrorRate(1.0), target.name).lasting(length);
+            let outage = faults::outage(&target, ONSET, length);
             let experiment = experiment(design.clone(), traffic.clone(), vec![outage]);
-            let hazard_run = HazardRun {
-                situation: format!("{} had an outage of {length}", target.phrase()),
-                experiment: timers::wait_for_all(experiment),
-                conditions: Conditions::AcceptedOnly,
-            };
 
             // Best-effort data has nowhere to wait if its buffer is what fails.
             let is_buffer = matches!(target.tier, Tier::Broker | Tier::Cache);
             let applies = |requirement: &Requirement| {
                 !(is_buffer && matches!(requirement.check, Check::Stored { best_effort: true, .. }))
             };
-            (hazard_run, self.promises().filter(applies).collect())
+
+            HazardRun {
+                situation: format!("{} had an outage of {length}", target.phrase()),
+                experiment: timers::wait_for_all(experiment),
+                requirements: self.promises().filter(applies).collect(),
+                conditions: Conditions::AcceptedOnly,
+            }
         };
         self.targets().map(run).collect()
     }
 
     /// Crashes the primary of each database that fails over to an asynchronous replica.
-    pub(super) fn failovers(&self) -> Vec<ProbeRun> {
+    pub(super) fn failovers(&self) -> Vec<HazardRun> {
         let can_lose_writes = |target: &Component<'_>| {
             self.design.databases.iter().any(|database| {
                 database.name == target.name
@@ -155,17 +157,17 @@ impl Planner<'_> {
 
         let run = |target: Component<'_>| {
             let traffic = self.steady_traffic(Micros::ZERO, ONSET.plus(SECOND));
-            let faults = hazard::lose_primary_while_lagging(&target, ONSET);
+            let faults = faults::lose_primary_while_lagging(&target, ONSET);
             let experiment = experiment(pace_logs(self.design.clone()), traffic, faults);
-            let hazard_run = HazardRun {
+            HazardRun {
                 situation: format!(
                     "the primary of {} crashed while replicas lagged",
                     target.phrase()
                 ),
                 experiment: timers::wait_for_all(experiment),
+                requirements: self.promises().collect(),
                 conditions: Conditions::DataOnly,
-            };
-            (hazard_run, self.promises().collect())
+            }
         };
         self.targets().filter(can_lose_writes).map(run).collect()
     }

@@ -1,71 +1,32 @@
-//! Small tests that every final stage gets, derived from the design and the challenge's
-//! requirements.
-//!
-//! A stage's traffic and hazards are about its subject. A probe sends a few requests to every
-//! endpoint, and looks for damage that no design should do.
-
-mod caches;
-mod floods;
-mod healthy;
-mod interruptions;
-mod outages;
+//! Finds where a hazard can hit a design, and builds light traffic and checks for any challenge.
 
 use hb_service_sim::{Arrivals, BrokerKind, Design, Experiment, Fault, Traffic, Workload};
 use hb_theory::Micros;
 
+use super::Hazard;
 use crate::{
-    Check, DesignChallenge, Requirement,
-    hazard::HazardRun,
+    Check, DesignChallenge, Requirement, Stage,
     walk::{self, Component},
 };
 
-const SECOND: Micros = Micros::from_secs(1);
-/// When a probe's failure starts.
-const ONSET: Micros = Micros::from_secs(2);
+pub(super) const SECOND: Micros = Micros::from_secs(1);
+/// When a failure starts under light traffic.
+pub(super) const ONSET: Micros = Micros::from_secs(2);
 /// Requests per second to each endpoint.
-const RATE: u32 = 20;
+pub(super) const RATE: u32 = 20;
 /// The longest that users will wait for a hold to expire or a cache to catch up. A longer TTL
 /// counts as none.
-const LONGEST_USEFUL_TTL: Micros = Micros::from_secs(15 * 60);
-/// The shortest time between a log's redeliveries in a probe. Only one message of each partition is
+pub(super) const LONGEST_USEFUL_TTL: Micros = Micros::from_secs(15 * 60);
+/// The shortest time between a log's redeliveries. Only one message of each partition is
 /// retried, so its default of no delay doesn't multiply the traffic.
 const LOG_PACE: Micros = Micros::from_millis(100);
 /// How long before a failure requests start or are held up, so that it hits them between two
 /// steps.
-const LEAD: Micros = Micros::from_millis(300);
-
-/// A run, and what must hold in it.
-type ProbeRun = (HazardRun, Vec<Requirement>);
-
-/// One kind of damage, and the runs that look for it.
-pub(crate) struct Probe {
-    /// What a design must do, in a few words.
-    pub label: String,
-    /// The runs. There are none if the damage can't happen to the design.
-    pub runs: Vec<ProbeRun>,
-}
-
-/// Lists the probes for a design that has had the challenge's rules applied.
-pub(crate) fn probes(challenge: &DesignChallenge, design: &Design) -> Vec<Probe> {
-    let planner = Planner::new(challenge, design);
-    let probe = |label: &str, runs| Probe { label: label.to_owned(), runs };
-    vec![
-        probe("Makes no stray writes or calls", planner.side_effects()),
-        probe("Keeps working as data grows", planner.busy_key()),
-        probe("Doesn’t flood a failing component", planner.floods()),
-        probe("Data survives a slow component", planner.slow_components()),
-        probe("Accepted work survives a long outage", planner.long_outages()),
-        probe("Accepted writes survive a failover", planner.failovers()),
-        probe("An abandoned request leaves nothing locked", planner.abandoned_claims()),
-        probe("A failed request claims nothing", planner.failed_claims()),
-        probe("Undo steps survive an outage", planner.failed_undos()),
-        probe("Caches catch up with the data", planner.outdated_caches()),
-    ]
-}
+pub(super) const LEAD: Micros = Micros::from_millis(300);
 
 /// A kind of request: a client, and its endpoint if it has several.
 #[derive(Clone, Copy)]
-struct Entry<'a> {
+pub(super) struct Entry<'a> {
     client: &'a str,
     endpoint: Option<&'a str>,
 }
@@ -77,7 +38,7 @@ impl Entry<'_> {
     }
 
     /// Sends `rate` requests per second, for keys that count up from 0.
-    fn traffic(self, rate: f64, start: Micros, stop: Micros) -> Traffic {
+    pub fn traffic(self, rate: f64, start: Micros, stop: Micros) -> Traffic {
         Traffic {
             mix: self.endpoint.map(|name| (name.to_owned(), 1.0)).into_iter().collect(),
             start,
@@ -87,7 +48,7 @@ impl Entry<'_> {
     }
 
     /// Returns a requirement that covers only this kind of request.
-    fn require(self, label: String, check: Check, failure: String) -> Requirement {
+    pub fn require(self, label: String, check: Check, failure: String) -> Requirement {
         Requirement {
             client: Some(self.client.to_owned()),
             endpoint: self.endpoint.map(str::to_owned),
@@ -97,7 +58,7 @@ impl Entry<'_> {
 }
 
 /// Returns a requirement that covers every request, and tolerates no violations.
-fn require(label: String, check: Check, failure: String) -> Requirement {
+pub(super) fn require(label: String, check: Check, failure: String) -> Requirement {
     Requirement {
         label,
         check,
@@ -113,13 +74,13 @@ fn require(label: String, check: Check, failure: String) -> Requirement {
 }
 
 /// Returns an experiment that ends a second after its traffic, or after [`ONSET`] if it has none.
-fn experiment(design: Design, traffic: Vec<Traffic>, faults: Vec<Fault>) -> Experiment {
+pub(super) fn experiment(design: Design, traffic: Vec<Traffic>, faults: Vec<Fault>) -> Experiment {
     let end = traffic.iter().filter_map(|source| source.stop).max().unwrap_or(ONSET);
     Experiment { design, workload: Workload::new(end.plus(SECOND), traffic), faults }
 }
 
 /// Raises the redelivery delay of every log's consumer groups to at least [`LOG_PACE`].
-fn pace_logs(mut design: Design) -> Design {
+pub(super) fn pace_logs(mut design: Design) -> Design {
     let brokers = design.brokers.iter_mut();
     let logs = brokers.filter(|broker| matches!(broker.kind, BrokerKind::Log { .. }));
     for group in logs.flat_map(|log| &mut log.groups) {
@@ -128,18 +89,28 @@ fn pace_logs(mut design: Design) -> Design {
     design
 }
 
-/// Builds the runs of each probe for one design.
-struct Planner<'a> {
-    challenge: &'a DesignChallenge,
-    design: &'a Design,
+/// Builds the runs of one hazard for one design.
+pub(super) struct Planner<'a> {
+    hazard: &'a Hazard,
+    pub challenge: &'a DesignChallenge,
+    pub stage: &'a Stage,
+    /// The stage's main test, without any faults.
+    pub calm: &'a Experiment,
+    /// The design, with the challenge's rules applied.
+    pub design: &'a Design,
     /// Every kind of request that the challenge's clients send.
-    entries: Vec<Entry<'a>>,
-    /// The requirements of all stages.
-    requirements: Vec<&'a Requirement>,
+    pub entries: Vec<Entry<'a>>,
+    /// The requirements of this stage and the earlier ones.
+    pub requirements: Vec<&'a Requirement>,
 }
 
 impl<'a> Planner<'a> {
-    fn new(challenge: &'a DesignChallenge, design: &'a Design) -> Self {
+    pub fn new(
+        hazard: &'a Hazard,
+        challenge: &'a DesignChallenge,
+        stage: &'a Stage,
+        calm: &'a Experiment,
+    ) -> Self {
         let mut entries = Vec::new();
         for client in &challenge.design.clients {
             let names = client.endpoints.iter().map(|endpoint| Some(endpoint.name.as_str()));
@@ -147,40 +118,51 @@ impl<'a> Planner<'a> {
             entries.extend(names.map(|endpoint| Entry { client: &client.name, endpoint }));
         }
 
+        let stages_so_far = challenge.stages.iter().rev().skip_while(|later| later.id != stage.id);
         let mut requirements = Vec::new();
-        for requirement in challenge.stages.iter().rev().flat_map(|stage| &stage.requirements) {
+        for requirement in stages_so_far.flat_map(|stage| &stage.requirements) {
             if !requirements.contains(&requirement) {
                 requirements.push(requirement);
             }
         }
-        Self { challenge, design, entries, requirements }
+        Self { hazard, challenge, stage, calm, design: &calm.design, entries, requirements }
     }
 
     /// Returns the checks of the requirements that cover a kind of request.
-    fn checks_of(&self, entry: Entry<'a>) -> impl Iterator<Item = &'a Check> {
+    pub fn checks_of(&self, entry: Entry<'a>) -> impl Iterator<Item = &'a Check> {
         let requirements = self.requirements.iter().copied();
         requirements
             .filter(move |requirement| entry.is_covered_by(requirement))
             .map(|requirement| &requirement.check)
     }
 
-    /// Returns the components that can have an outage, except those behind an external one.
-    fn targets(&self) -> impl Iterator<Item = Component<'a>> {
+    /// Returns the components that the hazard can happen to.
+    pub fn targets(&self) -> impl Iterator<Item = Component<'a>> {
         walk::components(self.design).filter(|target| {
-            let is_private = walk::components(self.design)
-                .any(|owner| self.challenge.is_external(owner.name) && owner.uses(target.name));
-            self.challenge.can_fail(self.design, target.name)
-                || (self.challenge.is_external(target.name) && !is_private)
+            let can_fail = self.challenge.can_fail(self.design, target.name);
+            if self.hazard.can_happen_anywhere() {
+                return can_fail || self.is_public_dependency(target.name);
+            }
+
+            self.hazard.component.as_deref() == Some(target.name)
+                || (can_fail && self.hazard.every.contains(&target.tier))
         })
     }
 
+    /// Returns whether a component is external, and isn't behind another external one.
+    fn is_public_dependency(&self, name: &str) -> bool {
+        let is_private = walk::components(self.design)
+            .any(|owner| self.challenge.is_external(owner.name) && owner.uses(name));
+        self.challenge.is_external(name) && !is_private
+    }
+
     /// Sends [`RATE`] requests per second to every endpoint.
-    fn steady_traffic(&self, start: Micros, stop: Micros) -> Vec<Traffic> {
+    pub fn steady_traffic(&self, start: Micros, stop: Micros) -> Vec<Traffic> {
         self.entries.iter().map(|entry| entry.traffic(RATE.into(), start, stop)).collect()
     }
 
     /// Returns the requirements that make sense with any traffic and any failure.
-    fn promises(&self) -> impl Iterator<Item = Requirement> {
+    pub fn promises(&self) -> impl Iterator<Item = Requirement> {
         let is_promise = |requirement: &&Requirement| match requirement.check {
             _ if requirement.source.is_some() => false,
             Check::Stored { .. } | Check::Runs { .. } | Check::FanOut(_) => true,

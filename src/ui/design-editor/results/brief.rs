@@ -97,10 +97,15 @@ fn stage(stage: &Stage, challenge: &DesignChallenge, is_first: bool) -> Shape {
     let earlier =
         (!is_first).then(|| "Still passes the earlier stages, with this budget".to_owned());
     let is_last = challenge.stages.last().is_some_and(|last| last.id == stage.id);
-    let probes = is_last.then(|| {
+    let robustness = is_last.then(|| {
         "Loses no data and floods nothing when any one component is slow or fails".to_owned()
     });
     let requirements = stage.requirements.iter().map(|requirement| requirement.label.clone());
+
+    let standard = Hazard::standard().filter(|_| is_last);
+    let all_hazards = stage.survives.iter().cloned().chain(standard);
+    let (light, under_load): (Vec<_>, Vec<_>) =
+        all_hazards.partition(|hazard| hazard.failure.is_standard());
 
     html! {
         <div>
@@ -108,11 +113,12 @@ fn stage(stage: &Stage, challenge: &DesignChallenge, is_first: bool) -> Shape {
             {is_first.then(|| paragraphs(system))}
             {paragraphs(&stage.brief)}
             <h3>"Requirements"</h3>
-            {bullets(requirements.chain(earlier).chain(probes))}
+            {bullets(requirements.chain(earlier).chain(robustness))}
             <h3>{if stage.faults.is_empty() { "Traffic" } else { "Traffic and faults" }}</h3>
             {tally(conditions)}
             <p class="muted">{method}</p>
-            {hazards(&stage.survives)}
+            {hazards(&under_load)}
+            {light_hazards(&light)}
             {(!is_first).then(|| html! { <div><h3>"The system"</h3>{paragraphs(system)}</div> })}
         </div>
     }
@@ -132,6 +138,19 @@ fn hazards(hazards: &[Hazard]) -> Option<Shape> {
                 {bullets(hazards.iter().map(Hazard::describe))}
                 <p class="muted">{terms}</p>
             </div>
+        }
+    })
+}
+
+/// Lists the failures that are tested with light traffic. They aren't the stage's subject, so they
+/// are folded away.
+fn light_hazards(hazards: &[Hazard]) -> Option<Shape> {
+    (!hazards.is_empty()).then(|| {
+        html! {
+            <details>
+                <summary>"Also tested, with light traffic"</summary>
+                {bullets(hazards.iter().map(Hazard::describe))}
+            </details>
         }
     })
 }
