@@ -202,13 +202,14 @@ impl<'a> FinishedRun<'a> {
 
     /// Finds a change by a request that should leave a table alone.
     fn unwanted_write(&self, request: &'a Audit, table: TableId) -> Option<Problem<'a>> {
-        let key = self.scene.key(writes(request, table).next()?.key);
+        let write = writes(request, table).next()?;
+        let key = self.scene.key(write.key);
         let store = self.scene.name(table.store);
         let clause =
             format!("this request changed {key} in {store}, which it should have left alone");
 
         let problem = Problem::new(&[request], Cause::new(Topic::Incomplete, table.store, clause));
-        Some(problem.then(Inquiry::WriterOf(table.store)).with_outcome("not read-only"))
+        Some(problem.then(Inquiry::WriterOf(table.store, write.at)).with_outcome("not read-only"))
     }
 
     /// Finds a change that remains although its request failed.
@@ -307,7 +308,8 @@ impl<'a> FinishedRun<'a> {
             let clause =
                 format!("this request also changed {key}, which it should have left alone");
             let cause = Cause::new(Topic::Incomplete, table.store, clause);
-            let problem = Problem::new(&[request], cause).then(Inquiry::Writer);
+            let problem =
+                Problem::new(&[request], cause).then(Inquiry::WriterOf(table.store, stray.at));
             return Some(problem.with_outcome("stored in the wrong place"));
         }
 
@@ -583,7 +585,7 @@ impl<'a> FinishedRun<'a> {
             let clause = format!("request A overwrote {key}, which erased what B had added");
             let cause = Cause::new(Topic::Races, None, clause);
             let problem = Problem::new(&[overwrite.request, old.request], cause);
-            return problem.then(Inquiry::WriterOf(old.write.store));
+            return problem.then(Inquiry::WriterOf(old.write.store, overwrite.write.at));
         }
 
         let clause = format!(

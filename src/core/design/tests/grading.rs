@@ -94,6 +94,44 @@ fn skewed_traffic_is_blamed_on_its_key_or_tenant() {
     assert_blames(&evidence, Topic::NoisyNeighbor, "api", "came from megacorp");
 }
 
+/// Grades a variant of the “Import queue” solution in a long outage, where keys are used twice.
+fn diagnose_repeated_keys(changes: &str) -> Evidence {
+    let mut api = challenge("multi-tenant-api");
+    api.stages[2].survives = vec![toml::from_str("failure = 'long-outage'").unwrap()];
+    worst_evidence(&grade(&api, 2, &variant(&api, Some("Import queue"), changes))).clone()
+}
+
+#[test]
+fn an_import_that_only_inserts_is_blamed_on_its_write() {
+    let insert = "services.importer.steps = [{ conditional-write = 'records' }]";
+
+    let evidence = diagnose_repeated_keys(insert);
+
+    assert_blames(&evidence, Topic::Races, "importer", "can only insert");
+    assert_eq!(evidence.advice(), None);
+}
+
+#[test]
+fn a_cached_webhook_is_blamed_on_the_call_to_the_cache() {
+    let cached = "caches.cache = { origin = 'webhook', capacity = 1000 }
+        services.api.instances = 1
+        services.notifier.steps = [{ read = 'cache' }]";
+
+    let evidence = diagnose_repeated_keys(cached);
+
+    assert_blames(&evidence, Topic::Incomplete, "notifier", "The cache reused the response");
+}
+
+#[test]
+fn a_fan_out_to_strangers_is_blamed_on_the_service_that_fans_out() {
+    let feed = challenge("news-feed");
+    let file = include_str!("wrong/news-feed--celebrities--posts-to-strangers.toml");
+
+    let grade = grade(&feed, 2, &feed.parse_design(file).unwrap());
+
+    assert_blames(worst_evidence(&grade), Topic::Incomplete, "w", "should have left alone");
+}
+
 #[test]
 fn a_failed_hazard_is_named_and_the_rest_is_not_checked() {
     let payments = challenge("payments");

@@ -68,7 +68,8 @@ impl Traced<'_> {
 
     /// Explains why acknowledged work at `target` was never done.
     pub(super) fn why_missing(self, target: ComponentId) -> Option<Cause> {
-        if let Some(cause) = self.hidden_failure(Some(target)) {
+        if let Some(cause) = self.hidden_failure(Some(target)).or_else(|| self.cached_call(target))
+        {
             return Some(cause);
         }
 
@@ -77,6 +78,32 @@ impl Traced<'_> {
         } else {
             self.hidden_failure(None).or_else(|| self.why_skipped())
         }
+    }
+
+    /// Finds a cache that answered in place of a service that the request had to call.
+    fn cached_call(self, service: ComponentId) -> Option<Cause> {
+        let scene = self.scene;
+        if scene.service(service).is_none() || self.caller_of(service).is_some() {
+            return None;
+        }
+
+        let hit = self.spans().find(|&index| {
+            let callee = self.callee(index);
+            let is_in_front = scene.cache(callee).is_some() && scene.reaches(callee, service);
+            is_in_front
+                && self.span(index).failure.is_none()
+                && self.children(index).next().is_none()
+        })?;
+
+        let cache = self.callee(hit);
+        let clause = format!(
+            "{} reused the response to another request instead of calling {}",
+            scene.name(cache),
+            scene.name(service)
+        );
+        let cause = Cause::new(Topic::Incomplete, cache, clause)
+            .with_detail("a call that must happen for every request can’t go through a cache");
+        Some(cause.fixed_at(self.caller(hit)))
     }
 
     /// Explains why a request that changed something else never reached `target`.
@@ -209,6 +236,11 @@ impl Traced<'_> {
     /// Explains why a message's delivery `failed`, and why the next one didn't follow sooner.
     fn failed_delivery(self, deliveries: &Deliveries, failed: usize) -> Option<Cause> {
         let scene = self.scene;
+        if deliveries.success.is_none()
+            && let Some(cause) = self.refused_insert(failed)
+        {
+            return Some(cause);
+        }
 
         // The call to the consumer can also have retries of its own.
         let failures = deliveries.failures.iter().map(|&index| self.span(index));
@@ -232,6 +264,26 @@ impl Traced<'_> {
             return Some(scene.consumer_lag(deliveries.edge, &gap)?.behind(reason));
         }
         Some(reason)
+    }
+
+    /// Finds a delivery that failed because its key already had a value, which no broker setting
+    /// can fix.
+    fn refused_insert(self, delivery: usize) -> Option<Cause> {
+        let scene = self.scene;
+        let write = self.origin(delivery);
+        if self.span(write).failure != Some(Failure::Exists) {
+            return None;
+        }
+
+        let writer = self.author(write)?;
+        let clause = format!(
+            "{} makes a conditional write without a read, which can only insert, and {} already \
+             had a value",
+            scene.name(writer),
+            scene.key(self.trace.key)
+        );
+        let advice = "to replace a value, use a plain write, or read the value first";
+        Some(Cause::new(Topic::Races, writer, clause).with_detail(advice))
     }
 
     /// Finds a broker setting that prevented or delayed a redelivery after `attempts` failures.

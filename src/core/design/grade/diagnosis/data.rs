@@ -88,10 +88,15 @@ impl Traced<'_> {
         }
     }
 
-    /// Returns the component whose step made the request's first write to a store.
-    pub(super) fn writer_of(self, store: ComponentId) -> Option<ComponentId> {
-        let mut writes = self.spans().filter(|&index| self.is_write(index));
-        self.caller(writes.find(|&index| self.scene.reaches(self.callee(index), store))?)
+    /// Returns the component whose step made the write that a store applied at some time.
+    pub(super) fn writer_of(self, store: ComponentId, at: Micros) -> Option<ComponentId> {
+        self.author(self.write_at(store, at, None)?)
+    }
+
+    /// Returns the component whose step made a write, which caches may have passed on.
+    pub(super) fn author(self, write: usize) -> Option<ComponentId> {
+        let mut callers = self.ancestry(write).filter_map(|index| self.caller(index));
+        callers.find(|&id| self.scene.cache(id).is_none())
     }
 
     /// Returns the last of the reader's own services that the request called.

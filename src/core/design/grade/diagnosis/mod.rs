@@ -40,8 +40,8 @@ pub(crate) enum Inquiry {
     Skipped,
     /// Which service made the write?
     Writer,
-    /// Which service made the write to this store?
-    WriterOf(ComponentId),
+    /// Which service made the write that this store applied at this time?
+    WriterOf(ComponentId, Micros),
     /// Which component undid its write?
     Undone,
     /// What turned it down?
@@ -190,8 +190,8 @@ impl Traced<'_> {
             Inquiry::Failed => return Some(self.blame_background_work(self.why_failed()?)),
             Inquiry::Repeated(store, times) => return self.why_repeated(store, times),
             Inquiry::Writer => return Some(known.clone().fixed_at(self.writer()?)),
-            Inquiry::WriterOf(store) => {
-                return Some(known.clone().fixed_at(self.writer_of(store)?));
+            Inquiry::WriterOf(store, at) => {
+                return Some(known.clone().fixed_at(self.writer_of(store, at)?));
             }
             Inquiry::Skipped => self.why_skipped()?,
             Inquiry::Hidden => self.hidden_failure(None)?,
