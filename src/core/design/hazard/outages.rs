@@ -40,21 +40,56 @@ impl Planner<'_> {
             requirement.check = requirement.check.without_deadline();
         }
 
-        let run = |target: Component<'_>| {
-            let traffic = self.steady_traffic(ONSET, ONSET.plus(LEAD));
-            let late = FaultKind::LateResponses { share: 1.0, delay: SLOWNESS };
-            let fault = Fault::new(ONSET, late, target.name).lasting(LONG_OUTAGE);
+        let mut runs: Vec<_> =
+            self.targets().map(|target| self.slow_run(&target, SLOWNESS, &requirements)).collect();
 
-            let mut experiment = experiment(pace_logs(self.design.clone()), traffic, vec![fault]);
-            experiment.workload.duration = ONSET.plus(LONG_OUTAGE);
-            HazardRun {
-                situation: format!("{} took {SLOWNESS} longer to respond", target.phrase()),
-                experiment: timers::wait_for_all(experiment),
-                requirements: requirements.clone(),
-                conditions: Conditions::Calm,
-            }
-        };
-        self.targets().map(run).collect()
+        // A hedge that waits longer than that hasn't been sent yet. Such a delay may also exceed a
+        // sensible timeout, so these runs look only for duplicates.
+        requirements.retain(|requirement| {
+            matches!(
+                requirement.check,
+                Check::AddsUp(_) | Check::AppliedOnce(_) | Check::NoDuplicates
+            )
+        });
+        if !requirements.is_empty() {
+            runs.extend(self.targets().filter_map(|target| {
+                let delay = self.longest_hedge(&target).filter(|&delay| delay > SLOWNESS)?;
+                Some(self.slow_run(&target, delay, &requirements))
+            }));
+        }
+        runs
+    }
+
+    /// Returns the longest that any caller of a component waits before it sends a hedge.
+    fn longest_hedge(&self, target: &Component<'_>) -> Option<Micros> {
+        let mut design = self.design.clone();
+        walk::all_calls_mut(&mut design)
+            .filter(|(call, _)| component_of(&call.to) == target.name)
+            .filter_map(|(call, _)| {
+                call.hedge.filter(|&delay| delay < call.timeout.unwrap_or(LONG_OUTAGE))
+            })
+            .max()
+    }
+
+    /// Returns a run in which every response from a component is late by `delay`.
+    fn slow_run(
+        &self,
+        target: &Component<'_>,
+        delay: Micros,
+        requirements: &[Requirement],
+    ) -> HazardRun {
+        let traffic = self.steady_traffic(ONSET, ONSET.plus(LEAD));
+        let late = FaultKind::LateResponses { share: 1.0, delay };
+        let fault = Fault::new(ONSET, late, target.name).lasting(LONG_OUTAGE);
+
+        let mut experiment = experiment(pace_logs(self.design.clone()), traffic, vec![fault]);
+        experiment.workload.duration = ONSET.plus(LONG_OUTAGE);
+        HazardRun {
+            situation: format!("{} took {delay} longer to respond", target.phrase()),
+            experiment: timers::wait_for_all(experiment),
+            requirements: requirements.to_vec(),
+            conditions: Conditions::Calm,
+        }
     }
 
     /// Fails each component for [`LONG_OUTAGE`], and then for just longer than each table's timers.

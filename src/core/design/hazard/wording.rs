@@ -143,7 +143,9 @@ impl Hazard {
             HazardKind::Floods => {
                 format!("Calls to {each} fail briefly, and retries must back off.")
             }
-            HazardKind::Slowness => format!("For {LONG_OUTAGE}, {each} responds {SLOWNESS} late."),
+            HazardKind::Slowness => format!(
+                "For {LONG_OUTAGE}, {each} responds {SLOWNESS} late, or late enough for a hedge."
+            ),
             HazardKind::LongOutage => format!("For {LONG_OUTAGE}, every call to {each} fails."),
             HazardKind::Failover => {
                 "A database that has failover loses its primary while replicas lag.".to_owned()
