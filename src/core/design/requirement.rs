@@ -145,6 +145,14 @@ pub enum Check {
     AddsUp(String),
     /// Each key's writes reach this store in the order of their requests.
     InOrder(String),
+    /// No write replaces that of a much later request, even if its own was still being retried.
+    NoStaleWrites {
+        /// The name of the database that is written to.
+        store: String,
+        /// How much later the other request may have started.
+        #[serde(with = "duration")]
+        margin: Micros,
+    },
     /// No request writes to a store until some work has been completed for it.
     WrittenAfter {
         /// The name of the database that is written to.
@@ -227,6 +235,7 @@ impl Check {
             Self::Reads { store, .. }
             | Self::Stored { store, .. }
             | Self::Recorded { store, .. }
+            | Self::NoStaleWrites { store, .. }
             | Self::WrittenAfter { store, .. }
             | Self::FanOut(FanOut { store, .. })
             | Self::SavedIfCopied(store)

@@ -113,6 +113,9 @@ impl<'a> FinishedRun<'a> {
                 let table = self.main_table(store)?;
                 check_each(requests, |request| self.reordering(request, table))
             }
+            Check::NoStaleWrites { store, margin } => {
+                self.stale_writes(requests, self.main_table(store)?, *margin)
+            }
             Check::WrittenAfter { store, work, .. } => {
                 let table = self.main_table(store)?;
                 check_each(requests, |request| self.early_write(request, table, work))
@@ -607,6 +610,34 @@ impl<'a> FinishedRun<'a> {
         );
         let cause = Cause::new(Topic::Ordering, table.store, clause);
         Some(Problem::new(&[request, later], cause).then(Inquiry::Reordered(table.store)))
+    }
+
+    /// Finds writes that replaced those of requests that started more than `margin` later.
+    fn stale_writes(
+        &self,
+        requests: &[&'a Audit],
+        table: TableId,
+        margin: Micros,
+    ) -> Vec<Problem<'a>> {
+        let history = self.history(table);
+        let find = |Update { write, request }: Update<'a>| {
+            // Only a write that took this long can be that far behind.
+            if write.at.minus(request.start) <= margin {
+                return None;
+            }
+
+            let (_, replaced) =
+                history.range((write.key, 0)..(write.key, write.version)).next_back()?;
+            let gap = replaced.request.start.minus(request.start);
+            (gap > margin).then(|| {
+                let clause =
+                    format!("request A started {} before B, but its write replaced B’s", time(gap));
+                let cause = Cause::new(Topic::Ordering, table.store, clause);
+                Problem::new(&[request, replaced.request], cause)
+                    .then(Inquiry::Overtaken(table.store, write.at))
+            })
+        };
+        check_each(requests, |request| updates(request, table).find_map(find))
     }
 
     /// Checks that something that a successful request promised was done in time.

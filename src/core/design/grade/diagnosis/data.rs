@@ -339,6 +339,23 @@ impl Traced<'_> {
         Some(Cause::new(Topic::Ordering, caller, clause))
     }
 
+    /// Finds the delivery or the retry that brought an outdated write to a store at some time.
+    pub(super) fn why_overtaken(self, store: ComponentId, at: Micros) -> Option<Cause> {
+        let write = self.write_at(store, at, None)?;
+        if let Some(cause) = self.ancestry(write).find_map(|index| self.unordered_delivery(index)) {
+            return Some(cause);
+        }
+
+        let retry = self.ancestry(write).filter(|&index| self.span(index).attempt > 1).last()?;
+        let caller = self.caller(retry)?;
+        let clause = format!(
+            "{} was still retrying a write after a newer one had succeeded",
+            self.scene.name(caller)
+        );
+        let advice = "when only the latest value matters, retry briefly or not at all";
+        Some(Cause::new(Topic::Ordering, caller, clause).with_detail(advice))
+    }
+
     /// Blames a span's caller, if it's a job or a broker that doesn't keep a key's work in order.
     fn unordered_delivery(self, index: usize) -> Option<Cause> {
         let scene = self.scene;

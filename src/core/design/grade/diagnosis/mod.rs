@@ -62,6 +62,8 @@ pub(crate) enum Inquiry {
     Repeated(ComponentId, [Micros; 2]),
     /// What let a later request reach this store first?
     Reordered(ComponentId),
+    /// What held back the write that this store applied at this time, while newer ones went ahead?
+    Overtaken(ComponentId, Micros),
     /// Why did reads through `via` lack its write for longer than `limit`?
     Stale { store: ComponentId, via: ComponentId, limit: Micros },
 }
@@ -204,6 +206,7 @@ impl Traced<'_> {
             Inquiry::Persistent(callee) => self.why_persistent(callee)?,
             Inquiry::Rerun(service) => self.why_rerun(service)?,
             Inquiry::Reordered(store) => self.why_reordered(store)?,
+            Inquiry::Overtaken(store, at) => self.why_overtaken(store, at)?,
             Inquiry::Stale { store, via, limit } => self.why_stale(store, via, limit)?,
         };
         Some(detail.behind(known.clone()))
