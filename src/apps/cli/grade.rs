@@ -38,6 +38,7 @@ struct Outcome<'a> {
     headline: String,
     seed: u64,
     verdicts: Vec<Verdict>,
+    untested: Vec<String>,
 }
 
 /// Runs the command.
@@ -86,6 +87,7 @@ pub fn command(args: Args) -> Result<CommandOutput, CliError> {
                 headline: grade.headline,
                 seed: grade.seed,
                 verdicts: grade.verdicts,
+                untested: grade.untested,
             });
         }
     }
@@ -115,6 +117,10 @@ fn render(outcome: &Outcome<'_>) -> String {
         };
         vec![status.to_owned(), verdict.label.clone(), verdict.value().to_owned()]
     }));
+
+    for gap in &outcome.untested {
+        details += &format!("Not tested: {gap}\n");
+    }
 
     // One cause often fails several requirements, and needs only one explanation.
     let mut shown: Vec<&Evidence> = Vec::new();

@@ -92,6 +92,7 @@ pub(crate) fn grade(experiment: Experiment, progress: &mut dyn FnMut(f64)) -> Re
         headline: headline(report, &total),
         worst: verdicts.iter().position(|verdict| verdict.evidence.is_some()),
         verdicts,
+        untested: Vec::new(),
         situation: None,
         seed,
         report: report.clone(),

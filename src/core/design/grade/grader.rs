@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use hb_service_sim::{Design, Error, Experiment, Field, RequestId, Sampling, Simulation};
 
 use super::{
-    Evidence, Grade, SEEDS, Verdict,
+    Evidence, Grade, SEEDS, Verdict, coverage,
     diagnosis::Scene,
     run::{Conditions, Finding, FinishedRun},
 };
@@ -238,6 +238,7 @@ pub fn grade_on_seeds(
     if grade.passed() {
         grade.headline =
             format!("This design met every requirement in {}.", count(total, "simulated run"));
+        grade.untested = coverage::untested(challenge, stage, &grade.experiment.design);
     }
     Ok(grade)
 }
@@ -373,6 +374,7 @@ impl Grader<'_> {
             headline,
             verdicts: verdicts.collect(),
             worst,
+            untested: Vec::new(),
             situation: trial.situation.clone(),
             experiment: trial.experiment.clone(),
             seed: trial.seed,

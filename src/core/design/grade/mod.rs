@@ -2,10 +2,11 @@
 //!
 //! `grader` lists a stage's runs and stops at the first that fails. `run` measures one run against
 //! the requirements, using `contracts`, `claims`, and `fan_out` for those about data. `diagnosis`
-//! then finds the cause in the trace of an offending request.
+//! then finds the cause in the trace of an offending request. `coverage` qualifies a pass.
 
 mod claims;
 mod contracts;
+mod coverage;
 pub(crate) mod diagnosis;
 mod fan_out;
 mod grader;
@@ -32,6 +33,8 @@ pub struct Grade {
     pub verdicts: Vec<Verdict>,
     /// The index of the failed verdict that the headline is about.
     pub worst: Option<usize>,
+    /// What a pass of a stage doesn't cover. It's empty for a failure.
+    pub untested: Vec<String>,
     /// What sets the run below apart from the main test, such as “when responses were lost.”
     pub situation: Option<String>,
     /// The first run that failed, or else the first run.

@@ -18,6 +18,7 @@ use hb_service_sim::Experiment;
 use hb_theory::Micros;
 use serde::{Deserialize, Serialize};
 
+pub(crate) use self::outages::LONG_OUTAGE;
 use self::planner::Planner;
 use crate::{DesignChallenge, Requirement, Stage, Tier, grade::run::Conditions, timers};
 

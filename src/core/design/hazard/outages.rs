@@ -19,7 +19,7 @@ use crate::{
 /// How late a slow component's responses are.
 pub(super) const SLOWNESS: Micros = Micros::from_millis(300);
 /// The outage that accepted work must survive. A broker may dead-letter a message after that.
-pub(super) const LONG_OUTAGE: Micros = Micros::from_secs(60);
+pub(crate) const LONG_OUTAGE: Micros = Micros::from_secs(60);
 /// The time between requests for most of a long outage.
 const STRIDE: Micros = Micros::from_secs(10);
 /// Requests per second to each endpoint as a long outage ends.

@@ -1,6 +1,7 @@
 //! The grader and its explanations.
 
 use hb_service_sim::Scope;
+use hb_theory::Micros;
 
 use super::{challenge, grade, grade_on, variant};
 use crate::{Check, Evidence, Grade, Improvement, SEEDS, Status, Topic};
@@ -151,6 +152,31 @@ fn a_failed_hazard_is_named_and_the_rest_is_not_checked() {
 
     // The grade has what it takes to repeat the run that failed.
     assert_eq!(grade.experiment.start(grade.seed).unwrap().run(), &grade.report);
+}
+
+#[test]
+#[ignore = "slow: make ci"]
+fn a_pass_warns_about_dead_letters_that_a_longer_outage_would_cause() {
+    let mut payments = challenge("payments");
+    let changes = "services.worker.instances = 6
+        [[brokers.queue.groups]]
+        consumer = 'worker'
+        credits = 16
+        redelivery_delay = '1500ms'
+        dead_letter_after = 50";
+    let design = variant(&payments, Some("Durable queue"), changes);
+
+    let passed = grade(&payments, 2, &design);
+    assert!(passed.passed(), "{}", passed.headline);
+    assert!(passed.untested[0].contains("dead-letters after 50 attempts"));
+
+    let outage = "at = '17s'\nduration = '2min'\nkind.error-rate = 1\ncomponent = 'ledger'";
+    payments.stages[2].faults = vec![toml::from_str(outage).unwrap()];
+    payments.stages[2].workload.duration = Micros::from_secs(180);
+
+    let failed = grade(&payments, 2, &design);
+    assert_blames(worst_evidence(&failed), Topic::Redelivery, "queue", "gave up on the message");
+    assert!(failed.untested.is_empty());
 }
 
 #[test]

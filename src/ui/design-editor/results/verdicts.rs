@@ -111,10 +111,24 @@ fn verdicts(results: Results, timeline: Timeline, grade: &Grade, hints: Option<A
             {live(move || evidence(results, timeline))}
             {hints.filter(|_| !grade.passed())}
             {scope}
+            {coverage(grade)}
             {list(Status::Passed)}
             {list(Status::NotChecked)}
         </div>
     }
+}
+
+/// Says what a pass doesn't cover, and introduces the list of what it does.
+fn coverage(grade: &Grade) -> Option<Shape> {
+    (!grade.untested.is_empty()).then(|| {
+        html! {
+            <div>
+                <h3>"What wasn’t tested"</h3>
+                {bullets(grade.untested.clone())}
+                <h3>"What was tested"</h3>
+            </div>
+        }
+    })
 }
 
 /// Renders a verdict. A failed one is a button that selects it for explanation.

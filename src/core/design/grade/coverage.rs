@@ -1,0 +1,51 @@
+//! Says what a passing grade doesn't show about a design.
+
+use hb_service_sim::Design;
+
+use crate::{
+    DesignChallenge, Tier,
+    hazard::LONG_OUTAGE,
+    text,
+    timers::{self, LONGEST_TIMER},
+};
+
+/// Lists what the stage with this index leaves untested, starting with the design's own risks.
+pub(super) fn untested(challenge: &DesignChallenge, stage: usize, design: &Design) -> Vec<String> {
+    let mut gaps: Vec<_> = dead_letters(design).collect();
+
+    let mut shortened = design.clone();
+    timers::shorten(&mut shortened);
+    timers::shorten_ttls(&mut shortened);
+    if shortened != *design {
+        gaps.push(format!(
+            "The full length of your timers and TTLs. No test waits over {LONGEST_TIMER} for one."
+        ));
+    }
+
+    if stage + 1 == challenge.stages.len() {
+        gaps.push(format!(
+            "Most outages longer than {LONG_OUTAGE}, and most combinations of failures."
+        ));
+        gaps.push(
+            "Slowness that outlasts a long timeout, when a retry can repeat a write.".to_owned(),
+        );
+    } else {
+        gaps.push("Failures that no stage has listed yet. The last stage tests more.".to_owned());
+    }
+    gaps.push("Heavier traffic, and races too rare to appear in these runs.".to_owned());
+    gaps
+}
+
+/// Warns about each broker that gives up on messages. That is sound only if someone handles them,
+/// which a design can't express.
+fn dead_letters(design: &Design) -> impl Iterator<Item = String> {
+    design.brokers.iter().filter_map(|broker| {
+        let limit = broker.groups.iter().filter_map(|group| group.dead_letter_after).min()?;
+        Some(format!(
+            "What happens to a message that {} dead-letters after {}. Its work can be left half \
+             done, like a charge with no record, until someone replays or undoes it.",
+            text::component(&broker.name, Tier::Broker.label()),
+            text::count(limit as usize, "attempt")
+        ))
+    })
+}
