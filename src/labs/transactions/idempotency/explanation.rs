@@ -83,7 +83,7 @@ const fn describe_incident(incident: Incident, paid: Option<i64>) -> &'static st
         Incident::Mismatch => "The key was already used for another amount.",
         Incident::FailedClosed => "The bank couldn’t check the key, so it refused.",
         Incident::RolledBack => "The crash rolled back the open transaction.",
-        Incident::PaidAfterRollback => "One transaction rolled back. Ben is paid once.",
+        Incident::PaidAfterRollback => "A transaction rolled back. Ben is paid once.",
         Incident::PaidAfterOutage => "The bank refused until the key store was back.",
         Incident::PaidAfterLoss => "The first request was lost. A retry paid Ben.",
     }
