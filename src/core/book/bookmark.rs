@@ -43,10 +43,15 @@ impl Bookmark {
         }
     }
 
-    /// Returns the index of its slide, or of the one that has taken its place.
+    /// Returns the index of its slide, or else of the question that has taken its place.
     pub fn index_in(&self, slides: &[Slide]) -> usize {
         let found = Slide::ids(slides).iter().position(|id| *id == self.slide);
-        found.unwrap_or(self.index.min(slides.len().saturating_sub(1)))
+
+        // Landing in the middle of another item would show the room its answer before the vote.
+        let is_start =
+            |slide: &Slide| matches!(slide, Slide::Title | Slide::Ask(_) | Slide::Closing);
+        let so_far = slides.get(..=self.index).unwrap_or(slides);
+        found.or_else(|| so_far.iter().rposition(is_start)).unwrap_or(0)
     }
 
     /// Returns whether its meeting could still be going on.
@@ -116,7 +121,8 @@ mod tests {
     }
 
     fn at_slide(index: usize) -> Bookmark {
-        Bookmark { meeting: "clocks".to_owned(), index, ..Bookmark::default() }
+        let slide = Slide::ids(&slides()).remove(index);
+        Bookmark { meeting: "clocks".to_owned(), slide, index, ..Bookmark::default() }
     }
 
     #[test]
@@ -160,6 +166,15 @@ mod tests {
         assert_eq!(reopen(7, "clocks", 1_000), 0);
         assert_eq!(reopen(6, "sagas", 1_000), 0);
         assert_eq!(reopen(6, "clocks", LIFETIME_MS), 0);
+    }
+
+    #[test]
+    fn removing_the_item_on_screen_does_not_reveal_the_next_answer() {
+        let mut slides = slides();
+        slides.drain(1..4);
+        for index in 1..4 {
+            assert!(matches!(slides[at_slide(index).index_in(&slides)], Slide::Ask(_)));
+        }
     }
 
     #[test]
