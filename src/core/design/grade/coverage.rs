@@ -2,6 +2,7 @@
 
 use hb_service_sim::Design;
 
+use super::diagnosis::is_at_most_once;
 use crate::{
     DesignChallenge, Tier,
     hazard::LONG_OUTAGE,
@@ -40,7 +41,8 @@ pub(super) fn untested(challenge: &DesignChallenge, stage: usize, design: &Desig
 /// which a design can't express.
 fn dead_letters(design: &Design) -> impl Iterator<Item = String> {
     design.brokers.iter().filter_map(|broker| {
-        let limit = broker.groups.iter().filter_map(|group| group.dead_letter_after).min()?;
+        let retrying = broker.groups.iter().filter(|group| !is_at_most_once(broker, group));
+        let limit = retrying.filter_map(|group| group.dead_letter_after).min()?;
         Some(format!(
             "What happens to a message that {} dead-letters after {}. Its work can be left half \
              done, like a charge with no record, until someone replays or undoes it.",
@@ -48,4 +50,22 @@ fn dead_letters(design: &Design) -> impl Iterator<Item = String> {
             text::count(limit as usize, "attempt")
         ))
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_group_that_never_redelivers_has_no_dead_letters() {
+        for (ack, warnings) in [("after", 1), ("before", 0)] {
+            let text = format!(
+                "name = 'queue'
+                groups = [{{ consumer = 'worker', ack = '{ack}', dead_letter_after = 3 }}]"
+            );
+            let brokers = vec![toml::from_str(&text).unwrap()];
+            let design = Design { brokers, ..Design::default() };
+            assert_eq!(dead_letters(&design).count(), warnings, "{ack}");
+        }
+    }
 }

@@ -551,7 +551,7 @@ impl Scene<'_> {
 }
 
 /// Returns whether a broker never repeats a failed delivery to a group.
-fn is_at_most_once(broker: &Broker, group: &ConsumerGroup) -> bool {
+pub(crate) fn is_at_most_once(broker: &Broker, group: &ConsumerGroup) -> bool {
     broker.kind == BrokerKind::PubSub || group.ack == Ack::Before
 }
 

@@ -15,7 +15,7 @@ mod stale;
 use hb_service_sim::{Audit, ComponentId, Design, Trace};
 use hb_theory::Micros;
 
-pub(crate) use self::{cause::Cause, scene::Scene};
+pub(crate) use self::{backlog::is_at_most_once, cause::Cause, scene::Scene};
 use self::{cause::Proposal, scene::Traced};
 use super::Evidence;
 use crate::{Remedy, Topic, text::sentence};
