@@ -69,8 +69,7 @@ pub fn run_hydration<T>(
     attach: impl FnOnce() -> T,
 ) -> (T, PinnedLocalFuture<Result<(), DomChanged>>) {
     translation_guard::install();
-    // Fails harmlessly if the executor is already set.
-    let _ = Executor::init_custom_executor(DeferringExecutor);
+    install_executor();
 
     let pending = Rc::new(PendingWork {
         root: root.clone(),
@@ -94,6 +93,13 @@ pub fn run_hydration<T>(
         Ok(())
     };
     (result, Box::pin(remaining))
+}
+
+/// Installs the executor that hydration needs. Call it before mounting a view that may be the
+/// bundle's first, or Leptos installs its own for good.
+pub(crate) fn install_executor() {
+    // Fails harmlessly if the executor is already set.
+    let _ = Executor::init_custom_executor(DeferringExecutor);
 }
 
 /// Defers `step` to a later task of the current hydration. Outside of hydration, it never runs.
