@@ -324,3 +324,25 @@ fn every_part_offers_a_retry_when_offline() {
 fn every_part_offers_a_reload_after_a_release() {
     check_every_part(Outage::NewRelease);
 }
+
+#[test]
+fn page_that_a_release_deleted_reports_the_release() {
+    let server = TestServer::new("/");
+    let builder = browser().with_base_url(server.url).allow_console_messages();
+    builder.run_test(|session| async move {
+        session.open("/about/").await;
+        server.set_fault(|path, response| {
+            if path.contains("glossary") {
+                *response.status_mut() = StatusCode::NOT_FOUND;
+                response.body_mut().clear();
+            } else if path == "/" {
+                let page = String::from_utf8_lossy(response.body())
+                    .replace("content=\"labs-", "content=\"labs-0");
+                *response.body_mut() = page.into();
+            }
+        });
+
+        follow_link(&session, "glossary/").await;
+        session.wait_for_text(NOTICE, Outage::NewRelease.reason()).await;
+    });
+}

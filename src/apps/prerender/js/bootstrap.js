@@ -132,7 +132,7 @@ async function onStartupError(error, bundle) {
 
   // This mirrors the notice in release.rs, which is in the bundle that failed.
   const live = await fetch(location.href, { cache: "no-store" }).catch(() => {});
-  const reason = live?.ok ? "$FILE_MESSAGE" : "$NETWORK_MESSAGE";
+  const reason = live?.ok || live?.status === 404 ? "$FILE_MESSAGE" : "$NETWORK_MESSAGE";
   const notice = Object.assign(document.createElement("p"), {
     className: "unsupported",
     role: "alert",

@@ -99,9 +99,7 @@ fn reload() {
 
 /// Determines why a download failed by fetching the current page again.
 pub async fn diagnose_failure() -> LoadFailure {
-    // The service worker never answers a `no-store` request with a saved page.
-    let live = fetch_page_with(RequestCache::NoStore).await;
-    let (page, failure) = match live {
+    let (page, failure) = match fetch_live_page().await {
         Some(page) => (Some(page), LoadFailure::FileUnavailable),
         None => (fetch_page().await, LoadFailure::Network),
     };
@@ -122,11 +120,22 @@ pub async fn diagnose_failure() -> LoadFailure {
 /// Fetches the latest version of the current page, or the saved one when offline. Returns `None` on
 /// failure.
 pub async fn fetch_page() -> Option<Document> {
-    fetch_page_with(RequestCache::Reload).await
+    fetch_document(&window().location().pathname().ok()?, RequestCache::Reload).await
 }
 
-async fn fetch_page_with(cache: RequestCache) -> Option<Document> {
-    let text = browser::fetch_text(&window().location().pathname().ok()?, cache).await?;
+/// Fetches the current page from the server, or else the home page, which no release deletes.
+async fn fetch_live_page() -> Option<Document> {
+    let path = window().location().pathname().ok()?;
+
+    // The service worker never answers a `no-store` request with a saved page.
+    match fetch_document(&path, RequestCache::NoStore).await {
+        None => fetch_document("./", RequestCache::NoStore).await,
+        page => page,
+    }
+}
+
+async fn fetch_document(url: &str, cache: RequestCache) -> Option<Document> {
+    let text = browser::fetch_text(url, cache).await?;
     let parser = DomParser::new().ok()?;
     let page = parser.parse_from_string(&text, SupportedType::TextHtml).ok()?;
 
@@ -138,15 +147,17 @@ async fn fetch_page_with(cache: RequestCache) -> Option<Document> {
 /// names depend on content, so this identifies the release.
 #[must_use]
 pub fn is_current_release(page: &Document) -> bool {
-    asset_names(page) == asset_names(&document())
+    // An embedded lab has no page data.
+    let contents = table_of_contents(&document());
+    let has_same_data = contents.is_none() || contents == table_of_contents(page);
+    has_same_data && script_names(page) == script_names(&document())
 }
 
-/// Lists what identifies a page's release: the files in its `<meta>` tags, then its data files.
-fn asset_names(page: &Document) -> Vec<Option<String>> {
+/// Lists the scripts in a page's `<meta>` tags.
+fn script_names(page: &Document) -> Vec<String> {
     let tags =
         page.document_element().map(|root| browser::query_all_in(&root, "meta[content$='.js']"));
-    let scripts = tags.iter().flatten().map(|tag| tag.get_attribute("content"));
-    scripts.chain([table_of_contents(page)]).collect()
+    tags.iter().flatten().filter_map(|tag| tag.get_attribute("content")).collect()
 }
 
 /// Returns the part of the page data that is the same on every page. After client-side navigation,
