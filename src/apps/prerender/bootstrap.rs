@@ -40,8 +40,6 @@ pub fn script(page: &Script) -> Markup {
         ("$WANTED", WANTED_ATTR),
         ("$READY", READY_ATTR),
         ("$LOADING_MESSAGE", LOADING_MESSAGE),
-        ("$NETWORK_MESSAGE", LoadFailure::Network.message()),
-        ("$FILE_MESSAGE", LoadFailure::FileUnavailable.message()),
         ("$FIRST_LOADED", FIRST_LOADED_EVENT),
         ("$FIRST", FIRST_ATTR),
         ("$ELEMENT_COUNT", ELEMENT_COUNT_ATTR),
@@ -53,6 +51,7 @@ pub fn script(page: &Script) -> Markup {
     let source = strip_comments(include_str!("js/bootstrap.js"));
     let source = names.iter().fold(source, |source, (name, value)| source.replace(name, value));
 
+    let error_handler = startup_error_handler();
     let page = json!([page.file, page.integrity, page.wasm_integrity]);
     let script = format!(
         "
@@ -61,7 +60,14 @@ pub fn script(page: &Script) -> Markup {
             {{ rel: \"manifest\", href: \"{MANIFEST}\" }}));
         return bootstrap({page});
       }});
-      {source}"
+      {source}{error_handler}"
     );
     html! { script type="module" { (PreEscaped(script)) } }
+}
+
+/// Returns the source of `onStartupError`, which reports that a page's main bundle didn't start.
+pub fn startup_error_handler() -> String {
+    strip_comments(include_str!("js/startup_error.js"))
+        .replace("$NETWORK_MESSAGE", LoadFailure::Network.message())
+        .replace("$FILE_MESSAGE", LoadFailure::FileUnavailable.message())
 }

@@ -117,32 +117,3 @@ function keepEarlySliderValues() {
     remember(slider);
   });
 }
-
-// A cached page can name bundles that a later release deleted. Replaces the cached copy, and reloads
-// if it was stale. A page that was itself reloaded shows a notice instead, so this can't loop.
-async function onStartupError(error, bundle) {
-  if (document.documentElement.dataset.unsupported) throw error;
-  const refresh = (url) =>
-    fetch(url, { cache: "reload" })
-      .then((response) => response.ok && response.text())
-      .catch(() => {});
-  const [page] = await Promise.all([location.href, "sw.js"].map(refresh));
-  const visit = performance.getEntriesByType("navigation")[0];
-  if (page && !page.includes(bundle) && visit && visit.type !== "reload") return location.reload();
-
-  // This mirrors the notice in release.rs, which is in the bundle that failed.
-  const live = await fetch(location.href, { cache: "no-store" }).catch(() => {});
-  const reason = live?.ok || live?.status === 404 ? "$FILE_MESSAGE" : "$NETWORK_MESSAGE";
-  const notice = Object.assign(document.createElement("p"), {
-    className: "unsupported",
-    role: "alert",
-  });
-  const button = Object.assign(document.createElement("button"), {
-    type: "button",
-    textContent: "Reload page",
-    onclick: () => location.reload(),
-  });
-  notice.append(`Couldn’t load the interactive parts of this page. ${reason} `, button);
-  document.body.prepend(notice);
-  throw error;
-}
