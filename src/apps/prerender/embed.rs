@@ -2,11 +2,12 @@
 
 use anyhow::{Context as _, Result};
 use hb_book::Page;
-use hb_components::site::lab_loader::{LAB_ATTR, STANDALONE_ATTR};
+use hb_components::site::lab_loader::{FAILED_EVENT, LAB_ATTR, STANDALONE_ATTR};
 use hb_components::site::run_url::lab_url;
 use hb_pages::head::{BOOK_TITLE, PageMeta};
 use maud::{PreEscaped, html};
 
+use crate::bootstrap::startup_error_handler;
 use crate::bundles::Script;
 use crate::document::edit_first;
 
@@ -40,8 +41,22 @@ pub fn html(lab: &Page, script: &Script) -> Result<String> {
             p.embed-from { "From " a target="_top" href=(lab_url(name)) { (BOOK_TITLE) } }
         }
         script src=(script.file) integrity=(script.integrity) defer {}
+        script { (PreEscaped(failure_script(&script.file))) }
     };
     Ok(body.into_string())
+}
+
+/// Returns a script that shows a notice if `bundle` or its WebAssembly fails to load. It must come
+/// right after the bundle's element.
+fn failure_script(bundle: &str) -> String {
+    let error_handler = startup_error_handler();
+    format!(
+        "new Promise((fail) => {{
+          document.currentScript.previousElementSibling.onerror = fail;
+          document.addEventListener('{FAILED_EVENT}', fail);
+        }}).then(() => onStartupError(new Error('{bundle} failed to load'), '{bundle}'));
+        {error_handler}"
+    )
 }
 
 #[cfg(test)]
@@ -85,7 +100,7 @@ mod tests {
         assert_eq!(hb_book::html::attributes(&html, "[data-standalone]", "data-lab"), ["quorum"]);
         assert!(html.contains("data-elements=\"1\""), "{html}");
         assert!(html.contains("href=\"lab/quorum/\""));
-        assert_eq!(html.matches("<script").count(), 1);
+        assert_eq!(hb_book::html::attributes(&html, "script[src]", "src"), ["labs-1.js"]);
         assert_eq!(head(&lab).path, "/embed/quorum/");
     }
 }

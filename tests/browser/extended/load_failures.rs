@@ -346,3 +346,21 @@ fn page_that_a_release_deleted_reports_the_release() {
         session.wait_for_text(NOTICE, Outage::NewRelease.reason()).await;
     });
 }
+
+#[test]
+fn embed_offers_a_reload_when_its_bundle_fails() {
+    browser().allow_console_messages().run_test(|session| async move {
+        let notice = ".unsupported[role=alert]";
+        session.devtools("Network.enable", json!({})).await;
+
+        for files in ["*/labs-*.js*", "*/labs-*.wasm"] {
+            session.devtools("Network.setBlockedURLs", json!({ "urls": [files] })).await;
+            session.goto(&session.url("/embed/quorum/")).await;
+            session.wait_for_text(notice, "didn’t download").await;
+
+            session.devtools("Network.setBlockedURLs", json!({ "urls": [] })).await;
+            session.click(&format!("{notice} button")).await;
+            session.find(".lab-mount[data-ready]").await;
+        }
+    });
+}
