@@ -83,7 +83,13 @@ impl FailedLoad {
 
     /// Renders the notice in place of a whole page.
     pub fn page(self) -> AnyView {
-        view! { <div class="page">{self.notice("this page")}</div> }.into_any()
+        view! {
+            <div class="page">
+                <h1 tabindex="-1">"Page unavailable"</h1>
+                {self.notice("this page")}
+            </div>
+        }
+        .into_any()
     }
 }
 
