@@ -58,7 +58,8 @@ pub fn OfflinePage() -> impl IntoView {
             <p>
                 "The pages you open and the labs you use are saved in this browser, so they work "
                 "without a connection. Download the book to get every chapter, lab, and question, "
-                "plus search. You can keep reading in this tab while it downloads."
+                "plus search, batch runs, and model checks. You can keep reading in this tab while "
+                "it downloads."
             </p>
             <p>
                 "Sizes are the space used on your device; the download is usually smaller. Saved \
