@@ -3,13 +3,13 @@
 //! It waits for first paint, so that the bundle doesn't compete with the text on slow connections,
 //! and checks both the JS glue and the WebAssembly file against hashes in the page.
 
+use hb_components::dom::release::LoadFailure;
 use hb_components::hydrate::hydration_guard::ELEMENT_COUNT_ATTR;
 use hb_components::site::lab_loader::{
     FAILED_EVENT, FIRST_ATTR, FIRST_LOADED_EVENT, LABS_SCRIPT_HASH_META, LABS_SCRIPT_META,
     LABS_WASM_HASH_META, READY_ATTR, REQUESTED_FLAG, WANTED_ATTR, WASM_FETCH_PROPERTY,
 };
 use hb_components::site::load_status::LOADING_MESSAGE;
-use hb_components::site::release::LoadFailure;
 use maud::{Markup, PreEscaped, html};
 use serde_json::json;
 

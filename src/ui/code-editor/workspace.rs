@@ -1,11 +1,11 @@
 //! The state of an exercise's page, and what the reader can do to it.
 
+use hb_components::dom::release;
 use hb_components::dom::storage;
 use hb_components::dom::task::{Task, TaskState};
 use hb_components::dom::{browser, url_codec};
 use hb_components::reactive::shared::Shared;
 use hb_components::site::design_url::exercise_url;
-use hb_components::site::release;
 use hb_components::site::study_store;
 use hb_exercises::javascript::{Job, RUN_TIMEOUT, timed_out};
 use hb_exercises::{Case, Counterexample, Plan, Report, Stage};

@@ -1,8 +1,8 @@
 //! Restores and autosaves the reader's work, and keeps it apart from designs that others share.
 
+use hb_components::dom::release::{self, LoadFailure};
 use hb_components::dom::{browser, storage, url_codec};
 use hb_components::site::design_url::{MEETING_PARAM, SANDBOX, design_url};
-use hb_components::site::release::{self, LoadFailure};
 use hb_components::site::study_store;
 use hb_design::link;
 use hb_service_sim::Experiment;

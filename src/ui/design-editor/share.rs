@@ -1,9 +1,9 @@
 //! The Share menu, and the notices about shared designs.
 
+use hb_components::dom::release::diagnose_failure;
 use hb_components::dom::{browser, url_codec};
 use hb_components::panels::share::{CopyState, CopyStatus};
 use hb_components::site::design_url::design_url;
-use hb_components::site::release::diagnose_failure;
 use hb_components::site::study_store;
 use hb_design::link;
 use hb_diagram::{Detail, Layout};

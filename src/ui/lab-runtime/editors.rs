@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use futures::future::LocalBoxFuture;
+use hb_components::dom::release::{LoadFailure, diagnose_failure};
 use hb_components::player::playback::ComparisonRun;
-use hb_components::site::release::{LoadFailure, diagnose_failure};
 use hb_lab_editors::{Host, OpenEditor, Pane};
 use hb_lab_views::{Body, Editor, View};
 use leptos::prelude::*;

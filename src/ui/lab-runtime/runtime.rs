@@ -23,6 +23,7 @@ use super::render::{CAPTION, Presentation, caption, view};
 use crate::editors::{EditorLoader, InitialEditor};
 use crate::sandbox::{ChosenDesign, LinkError, SandboxLinker};
 use hb_components::dom::browser;
+use hb_components::dom::release::diagnose_failure;
 use hb_components::hydrate::hydration::{
     DomChanged, HydrationMode, run_hydration, yield_to_browser,
 };
@@ -37,7 +38,6 @@ use hb_components::site::lab_loader::{
     LESSON_ATTR, METRIC_ATTR, READY_ATTR, REQUESTED_RUN_ATTR, STANDALONE_ATTR, TASKS_ATTR, events,
 };
 use hb_components::site::load_status;
-use hb_components::site::release::diagnose_failure;
 use hb_lab_editors::OpenEditor;
 use hb_lab_views::{Editor, Playable};
 use hb_service_lab::Recording;

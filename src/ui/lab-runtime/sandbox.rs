@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use futures::future::LocalBoxFuture;
+use hb_components::dom::release::LoadFailure;
 use hb_components::hydrate::control_group::ControlGroup;
 use hb_components::reactive::shared::Shared;
-use hb_components::site::release::LoadFailure;
 use hb_service_lab::Recording;
 use leptos::prelude::*;
 use leptos::task::spawn_local;

@@ -31,7 +31,7 @@ use hb_components::site::storage_notice::StorageNotice;
 /// The ID of the element that contains the app.
 pub const ROOT: &str = "app";
 /// The ID of the element that contains the embedded page data.
-pub const PAGE_DATA: &str = hb_components::site::release::PAGE_DATA_ID;
+pub const PAGE_DATA: &str = hb_components::dom::release::PAGE_DATA_ID;
 
 /// The root component.
 ///

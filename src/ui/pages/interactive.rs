@@ -11,11 +11,11 @@ use web_sys::{Element, HtmlInputElement};
 
 use crate::practice::self_grade;
 use hb_components::dom::browser::{closest, copy_to_clipboard, query_all_in, target};
+use hb_components::dom::release::LoadFailure;
 use hb_components::dom::viewport;
 use hb_components::site::lab_loader::{
     self, BundleState, FIGURE_ATTR, LAB_ATTR, LabsBundle, evaluate_metric,
 };
-use hb_components::site::release::LoadFailure;
 use hb_components::site::study_store;
 use hb_study::Grade;
 

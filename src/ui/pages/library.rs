@@ -18,7 +18,7 @@ use hb_book::{
     PageCard, Question, QuestionCard, QuestionList,
 };
 use hb_components::dom::browser;
-use hb_components::site::release::{LoadFailure, diagnose_failure};
+use hb_components::dom::release::{LoadFailure, diagnose_failure};
 
 /// The data embedded in a prerendered page for hydration.
 ///

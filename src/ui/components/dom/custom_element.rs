@@ -10,7 +10,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 
 use super::browser;
-use crate::site::release::{LoadFailure, diagnose_failure};
+use crate::dom::release::{LoadFailure, diagnose_failure};
 
 /// How far an element's script has loaded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,6 +7,7 @@ pub mod lazy_layout;
 pub mod measure;
 pub mod menus;
 pub mod observer;
+pub mod release;
 pub mod remote;
 pub(crate) mod scroll_anchor;
 pub mod scrollable;

@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 
 use super::browser;
 use super::worker_handle::{WORKER_META, WorkerHandle};
-use crate::site::release::{LoadFailure, diagnose_failure};
+use crate::dom::release::{LoadFailure, diagnose_failure};
 
 /// What a [`Task`] is doing.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -9,8 +9,8 @@ use leptos::prelude::window;
 use web_sys::Element;
 
 use crate::dom::browser;
+use crate::dom::release;
 use crate::site::lab_loader::FIRST_ATTR;
-use crate::site::release;
 
 /// The attribute that holds an element's number of prerendered descendants.
 pub const ELEMENT_COUNT_ATTR: &str = "data-elements";

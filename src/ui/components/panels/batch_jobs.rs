@@ -5,9 +5,9 @@
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
+use crate::dom::release::{LoadFailure, diagnose_failure};
 use crate::dom::worker_handle::{WORKER_META, WorkerHandle};
 use crate::reactive::shared::Shared;
-use crate::site::release::{LoadFailure, diagnose_failure};
 use hb_sim::Lab;
 use hb_sim::batch::{BatchResults, Job, JobKind, Report, Request};
 

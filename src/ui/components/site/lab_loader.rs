@@ -16,8 +16,8 @@ use leptos::task::spawn_local;
 use leptos_router::hooks::use_location;
 use wasm_bindgen_futures::JsFuture;
 
-use super::release::{LoadFailure, diagnose_failure};
 use super::{load_status, run_url};
+use crate::dom::release::{LoadFailure, diagnose_failure};
 use crate::dom::{browser, viewport};
 
 /// The name of the `<meta>` tag that holds the URL of the bundle's script.

@@ -5,7 +5,7 @@
 
 use web_sys::Element;
 
-use super::release::LoadFailure;
+use crate::dom::release::LoadFailure;
 
 /// The status of a lab that is loading. The prerenderer embeds it in the bootstrap script.
 pub const LOADING_MESSAGE: &str = "Loading the lab…";

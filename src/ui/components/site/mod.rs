@@ -10,7 +10,6 @@ pub mod load_status;
 pub mod navigation;
 pub mod next_activity;
 pub mod qr_code;
-pub mod release;
 pub mod run_url;
 pub mod storage_notice;
 pub mod study_store;

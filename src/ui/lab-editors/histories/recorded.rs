@@ -5,13 +5,14 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 
 use super::controls::Editor;
+use hb_components::dom::release;
 use hb_components::dom::task::{Task, TaskState};
 use hb_components::dom::{browser, files};
 use hb_components::draw::scale::ratio;
 use hb_components::hydrate::control_group::ControlGroup;
 use hb_components::layout::figure::FullLabOnly;
 use hb_components::player::playback::Playback;
-use hb_components::site::{history_handoff, release};
+use hb_components::site::history_handoff;
 use hb_components::widgets::data_table::DataTable;
 use hb_labs::consistency_checker::import::{self, Report, Request, Row, Verdict};
 use hb_labs::consistency_checker::{Model, RECORDED, TIMELINE, params};

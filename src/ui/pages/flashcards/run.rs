@@ -10,9 +10,9 @@ use leptos::task::spawn_local;
 use crate::run_mount::{find_mount_point, mount_lab};
 use crate::{interactive, text};
 use hb_book::{LabFlashcard, LabFlashcardTemplate};
+use hb_components::dom::release::LoadFailure;
 use hb_components::player::figure_config::Figure;
 use hb_components::site::lab_loader::{self, BundleState, LabsBundle, evaluate_metric};
-use hb_components::site::release::LoadFailure;
 use hb_study::Grade;
 
 /// The correct option's index, or why the simulator failed to load. `None` while pending.

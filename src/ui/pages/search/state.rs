@@ -7,8 +7,8 @@ use leptos::task::spawn_local;
 
 use super::{SEARCH_WORKER, hit_id, show_all_id};
 use hb_book::search::{Group, Kind, SearchRequest, SearchResponse};
+use hb_components::dom::release::{LoadFailure, diagnose_failure};
 use hb_components::dom::worker_handle::WorkerHandle;
-use hb_components::site::release::{LoadFailure, diagnose_failure};
 
 /// The loading phase of the search worker and index.
 #[derive(Clone, Debug, PartialEq, Eq)]
