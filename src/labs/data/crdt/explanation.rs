@@ -117,7 +117,7 @@ fn text_summary(replicas: &Replicas, tombstones: usize) -> String {
         let stored = count_of(tombstones as u64, "tombstone");
         format!("{} and store {stored}.", describe_value(replicas, 0))
     } else {
-        "The phones have edits that they haven’t exchanged. Heal the partition to merge them."
+        "The phones have edits that they haven’t exchanged. They can merge once the partition heals."
             .to_owned()
     }
 }
