@@ -25,7 +25,7 @@ use crate::sandbox::{ChosenDesign, LinkError, SandboxLinker};
 use hb_components::dom::browser;
 use hb_components::dom::release::diagnose_failure;
 use hb_components::hydrate::hydration::{
-    DomChanged, HydrationMode, run_hydration, yield_to_browser,
+    DomChanged, HydrationMode, install_executor, run_hydration, yield_to_browser,
 };
 use hb_components::hydrate::hydration_guard::{ELEMENT_COUNT_ATTR, is_unmodified};
 use hb_components::layout::lesson::LessonRenderer;
@@ -170,6 +170,9 @@ struct Runtime {
 
 /// Starts listening for events from the page, and signals that the bundle has started.
 pub fn start(loaders: ChunkLoaders) {
+    // The first view may be a notice that a chunk failed to load.
+    install_executor();
+
     let runtime = Runtime { loaders, mounts: Rc::default() };
     runtime.on(events::OPEN, Runtime::open);
     runtime.on(events::CLOSE, |runtime, mount| runtime.close(&mount));
@@ -237,8 +240,6 @@ impl Runtime {
 
     /// Completes a standalone page once its workbench is interactive.
     async fn finish_standalone(&self) {
-        // Mounting any earlier would install Leptos's executor instead of the one that hydration
-        // needs.
         if let Ok(workbench) = (self.loaders.workbench)().await {
             (workbench.mount_storage_notice)();
         }

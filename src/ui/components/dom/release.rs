@@ -10,7 +10,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{Document, DomParser, Element, Event, RequestCache, SupportedType};
 
 use crate::dom::browser;
-use crate::hydrate::hydration::install_executor;
 
 /// The ID of the element that holds the page's data, which lists the data files for the whole book.
 pub const PAGE_DATA_ID: &str = "page-data";
@@ -59,8 +58,6 @@ impl LoadFailure {
 
     /// Replaces the contents of an element in static HTML with the [notice](Self::notice).
     pub fn show_in(self, parent: &Element, part: &str, retry: Box<dyn Fn()>) {
-        install_executor();
-
         let notice = self.render(part, retry);
         parent.set_text_content(None);
         mount_to(parent.clone().unchecked_into(), move || notice).forget();

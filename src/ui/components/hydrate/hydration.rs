@@ -97,7 +97,7 @@ pub fn run_hydration<T>(
 
 /// Installs the executor that hydration needs. Call it before mounting a view that may be the
 /// bundle's first, or Leptos installs its own for good.
-pub(crate) fn install_executor() {
+pub fn install_executor() {
     // Fails harmlessly if the executor is already set.
     let _ = Executor::init_custom_executor(DeferringExecutor);
 }
