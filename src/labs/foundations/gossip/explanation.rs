@@ -81,6 +81,7 @@ fn explain_success(
 
     Explanation::new(headline).with_callout(match success {
         Success::Repaired => "✓ A periodic sync repairs what gossip missed.".to_owned(),
+        Success::Assisted => "✓ Gossip and periodic syncs reach everyone.".to_owned(),
         Success::Lucky => "✓ All have v2 this time, but it isn’t guaranteed.".to_owned(),
         Success::Assured => format!("✓ Random calls reach everyone in {rounds}."),
     })

@@ -41,6 +41,8 @@ pub(super) enum Phase {
 pub(super) enum Success {
     /// The rumor died first, and anti-entropy made up for it.
     Repaired,
+    /// The rumor lasted, and anti-entropy ran alongside it.
+    Assisted,
     /// The rumor lasted, though it could have died with nothing to repair it.
     Lucky,
     /// The calls would have gone on until it did.
@@ -56,8 +58,10 @@ impl Outcome {
         let mut past = history.events_until(at);
 
         if let Some(last) = past.clone().find(|round| round.susceptible == 0) {
-            let success = if past.any(Round::is_stalled) {
+            let success = if past.clone().any(Round::is_stalled) {
                 Success::Repaired
+            } else if past.any(|round| round.ran_anti_entropy && round.number <= last.number) {
+                Success::Assisted
             } else if params.reaches_everyone() {
                 Success::Assured
             } else {

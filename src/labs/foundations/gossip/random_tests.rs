@@ -56,6 +56,7 @@ fn check_causes(sample: &Sample<'_, Gossip>) {
             let has_died = (0..rounds).any(|round| senders(round) == 0);
             match success {
                 Success::Repaired => has_died && has_synced,
+                Success::Assisted => !has_died && has_synced,
                 Success::Lucky => !has_died && !has_synced,
                 Success::Assured => !has_died,
             }

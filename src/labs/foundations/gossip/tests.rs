@@ -85,3 +85,15 @@ fn cost_names_the_rounds_that_it_covers() {
         "All nodes have it after 5 rounds; 7 rounds cost 6.0 deliveries per node."
     );
 }
+
+#[test]
+fn syncs_are_credited_only_if_one_ran_before_everyone_had_the_update() {
+    for (interval, is_credited) in [(3, true), (10, false)] {
+        let link = format!("seed=277;mode=push;nodes=10;redundant-limit=5;anti-entropy={interval}");
+        let history = History::<Gossip>::simulate(&link::decode_strict(&LAB, &link).unwrap());
+        let end = history.entries().last().unwrap().at;
+        let callout = Outcome::at(&history, end).explain().callout.unwrap();
+
+        assert_eq!(callout.contains("syncs"), is_credited, "{callout}");
+    }
+}
