@@ -75,17 +75,25 @@ fn explain_false_deaths(members: &[NodeId], mistake: Option<Mistake>) -> Explana
 
 /// Follows `result` with the safeguards that failed, if that was recorded.
 fn with_mistake(result: String, mistake: Option<Mistake>) -> Explanation {
-    let Some(Mistake { member, had_helpers, was_suspected, was_paused }) = mistake else {
+    let Some(Mistake { member, had_helpers, was_suspected, was_paused, rushed_by }) = mistake
+    else {
         return Explanation::new(result);
     };
 
     let member = Letter(member);
     let probes = if had_helpers { "Direct and indirect probes" } else { "One direct probe" };
     let pause = if was_paused { " while it was paused" } else { "" };
-    let refutation = if was_suspected { ", and no refutation arrived in time" } else { "" };
+    let refutation = match rushed_by {
+        Some(accuser) => format!(", and {}’s suspicion timer fired early", Letter(accuser)),
+        None if was_suspected => ", and no refutation arrived in time".to_owned(),
+        None => String::new(),
+    };
     let callout = match (had_helpers, was_suspected) {
         (false, false) => format!("One missing ack, and live {member} is declared dead."),
         (true, false) => format!("No ack on any path, so live {member} is declared dead."),
+        _ if rushed_by.is_some() => {
+            format!("A timer fired early, so live {member} is declared dead.")
+        }
         (_, true) => format!("No refutation in time, so live {member} is declared dead."),
     };
     Explanation::new(format!("{result} {probes} of {member} failed{pause}{refutation}."))

@@ -1,5 +1,7 @@
 //! Compares what the members believe with what actually happened, which none of them can do.
 
+use std::ops::RangeInclusive;
+
 use super::Swim;
 use super::membership::{Entry, Health};
 use super::protocol::{Node, Step};
@@ -52,6 +54,35 @@ pub fn steps(
 ) -> impl Iterator<Item = (Micros, &Step)> {
     let entries = &history.entries()[..history.count_until(at)];
     entries.iter().flat_map(|entry| entry.event.note.iter().flatten().map(|step| (entry.at, step)))
+}
+
+/// Returns the first member to give up on `suspect` during `period`, if it did so before its
+/// suspicion timeout had passed.
+pub fn early_timeout(
+    history: &History<Cluster<Swim>>,
+    suspect: NodeId,
+    period: RangeInclusive<Micros>,
+) -> Option<NodeId> {
+    let expiry = history.entries().iter().find(|entry| {
+        period.contains(&entry.at)
+            && entry
+                .event
+                .note
+                .iter()
+                .flatten()
+                .any(|step| *step == Step::SuspicionExpired(suspect))
+    })?;
+    let accuser = expiry.event.node;
+    let belief_at = |at: Micros| {
+        let cluster = history.world_at(at);
+        let node = cluster.states().find(|node| node.own_entry().member == accuser)?;
+        Some(node.list.get(suspect))
+    };
+
+    // A timer that ran its course was set for a suspicion that is at least one timeout old.
+    let timeout = history.start().protocol().suspicion_timeout();
+    let is_early = belief_at(expiry.at.minus(timeout)) != belief_at(expiry.at.minus(Micros(1)));
+    is_early.then_some(accuser)
 }
 
 /// The group's progress in detecting a crash.

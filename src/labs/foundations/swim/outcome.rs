@@ -95,6 +95,8 @@ pub(super) struct Mistake {
     pub was_suspected: bool,
     /// Whether the member was paused when that probe failed.
     pub was_paused: bool,
+    /// The member whose suspicion timer was fired early to reach the verdict.
+    pub rushed_by: Option<NodeId>,
 }
 
 impl Mistake {
@@ -107,6 +109,7 @@ impl Mistake {
             had_helpers: moment.focus.hops().iter().any(|hop| hop.kind == MessageKind::PingReq),
             was_suspected: failure.verdict.health == Health::Suspect,
             was_paused: history.world_at(failure.at).status(member) == Status::Paused,
+            rushed_by: observer::early_timeout(history, member, failure.at..=moment.now),
         })
     }
 }

@@ -43,7 +43,9 @@ fn check_causes(sample: &SwimSample<'_>) {
             assert_eq!(observer::falsely_dead(world).count(), 0);
         }
         Outcome::Split { mistake, .. } | Outcome::FalseDeaths { mistake, .. } => {
-            let Mistake { member, had_helpers, was_suspected, was_paused } = mistake.unwrap();
+            let Mistake { member, had_helpers, was_suspected, was_paused, rushed_by } =
+                mistake.unwrap();
+            assert!(rushed_by.is_none() || sample.has_action("fire"));
             assert!(!was_paused || sample.has_action("pause"));
             assert_eq!(Moment::new(sample.history, sample.at).target, member);
             assert_eq!(

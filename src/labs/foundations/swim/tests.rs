@@ -141,3 +141,13 @@ fn a_split_is_explained_by_its_own_members() {
     assert!(explanation.headline.contains("of A failed"), "{}", explanation.headline);
     assert_eq!(explanation.callout.unwrap(), "The group split: A and E list each other as dead.");
 }
+
+#[test]
+fn a_suspicion_timer_that_was_fired_early_is_named() {
+    let explanation = explanation_of(
+        "suspicion=2500ms;delay=100ms;do=1s:pause:n4,3242858us:fire:n2:2,4s:resume:n4;at=end",
+    );
+
+    assert!(explanation.headline.ends_with("and B’s suspicion timer fired early."));
+    assert_eq!(explanation.callout.unwrap(), "A timer fired early, so live D is declared dead.");
+}
