@@ -50,7 +50,7 @@ pub fn marks(run: &Run, history: &dyn DynHistory) -> Vec<Mark> {
     let mut marks =
         Vec::from_iter(faults.filter_map(|index| event_mark(index, MarkKind::Intervention)));
     for actions in run.actions.chunk_by(|first, second| second.at <= first.at.plus(ACTION_SLACK)) {
-        if !is_futile_fault(history, actions) {
+        if !actions.iter().all(|action| is_futile_fault(history, action)) {
             add_actions(&mut marks, run, history, actions);
         }
     }
@@ -73,17 +73,16 @@ pub fn marks(run: &Run, history: &dyn DynHistory) -> Vec<Mark> {
     marks
 }
 
-/// Returns whether the actions are one fault that changes nothing, such as a restart of a running
+/// Returns whether the action is a fault that changes nothing, such as a restart of a running
 /// node after another action was undone.
-fn is_futile_fault(history: &dyn DynHistory, actions: &[Action]) -> bool {
-    let [action] = actions else { return false };
+fn is_futile_fault(history: &dyn DynHistory, action: &Action) -> bool {
     let first = history.count_until(action.at.minus(Micros(1)));
     let mut events = first..history.count_until(action.at.plus(ACTION_SLACK));
 
     faults::is_fault(action.kind)
         && action.at > Micros::ZERO
         && events.all(|index| history.importance(index) != Importance::Fault)
-        && history.can_apply(action.at.minus(Micros(1)), actions) == [false]
+        && history.can_apply(action.at.minus(Micros(1)), std::slice::from_ref(action)) == [false]
 }
 
 /// Marks actions that happen at about the same time, unless each has a fault's mark already.
@@ -159,6 +158,13 @@ mod tests {
 
         assert_eq!(marks.len(), 1);
         assert!(marks[0].sentence.starts_with(char::is_uppercase));
+    }
+
+    #[test]
+    fn simultaneous_faults_without_an_effect_are_not_listed() {
+        let run = link::decode_strict(&LAB, "do=5ms:drop:m8,5ms:drop:m9").unwrap();
+        let marks = marks(&run, (LAB.engine.history)(&run).as_ref());
+        assert!(marks.iter().all(|mark| mark.kind != MarkKind::Intervention), "{marks:?}");
     }
 
     #[test]
