@@ -2,6 +2,9 @@
 //!
 //! Our patch of `wasm-split` puts it in the file of the first group that has all of those chunks,
 //! or else in the main module. A chunk loads the file of every group that it's in.
+//!
+//! Whatever a group's file calls counts as needed by the whole group, so a later group should
+//! include all of an earlier one that it shares code with.
 
 use std::collections::BTreeSet;
 
@@ -34,10 +37,28 @@ const SERVICE_LABS: &[&str] = &[
     "retry_storm",
     "trace_detective",
 ];
+/// The labs that run a protocol on a cluster, other than `clock_skew` and `quorum`.
+const PROTOCOL_LABS: &[&str] = &[
+    "election",
+    "fencing",
+    "idempotency",
+    "outbox",
+    "paxos",
+    "raft",
+    "saga",
+    "swim",
+    "two_generals",
+    "two_phase_commit",
+];
+/// The labs that share sorting and collections with the editors and the service simulator.
+const DATA_LABS: &[&str] =
+    &["consistency_checker", "crdt", "hash_ring", "isolation", "logical_clocks", "lsm_tree"];
 /// The chunks that know the design challenges' rules.
 const DESIGNS: &[&str] = &["editor", "design_import"];
 const SERVICE_EDITORS: &[&str] = &["cache_policies", "investigation", "request_trace"];
-const OTHER_EDITORS: &[&str] = &["sql", "histories", "events", "text", "scores", "key_counts"];
+/// The workbench, the exercises, and the other labs' editors.
+const TOOLS: &[&str] =
+    &["workbench", "exercise", "sql", "histories", "events", "text", "scores", "key_counts"];
 
 /// The groups of the labs bundle, smallest first.
 pub const LABS: &[Group] = &[
@@ -57,13 +78,17 @@ pub const LABS: &[Group] = &[
     Group::Only(&[SERVICE_EDITORS, DESIGNS]),
     Group::Only(&[SERVICE_LABS, SERVICE_EDITORS, DESIGNS]),
     // No lesson needs the UI that only these have.
-    Group::Only(&[&["workbench", "exercise"], OTHER_EDITORS, SERVICE_EDITORS, DESIGNS]),
+    Group::Only(&[TOOLS, SERVICE_EDITORS, DESIGNS]),
     // A figure of a scene doesn't need the reader's progress, or a lesson's UI.
-    Group::Only(&[&["lesson", "workbench", "exercise"], OTHER_EDITORS, SERVICE_EDITORS, DESIGNS]),
-    // The SQL parser shares Unicode's case tables with these.
-    Group::Only(&[&["isolation", "sql", "workbench"], DESIGNS]),
+    Group::Only(&[&["lesson"], TOOLS, SERVICE_EDITORS, DESIGNS]),
+    // The SQL parser shares Unicode's case tables and the float parser with these.
+    Group::Only(&[&["isolation"], TOOLS, SERVICE_EDITORS, DESIGNS]),
+    // A lesson doesn't need what only the labs of another kind share.
+    Group::Only(&[PROTOCOL_LABS, TOOLS, SERVICE_EDITORS, DESIGNS]),
+    Group::Only(&[&["quorum"], PROTOCOL_LABS, TOOLS, SERVICE_EDITORS, DESIGNS]),
+    Group::Only(&[DATA_LABS, SERVICE_LABS, TOOLS, SERVICE_EDITORS, DESIGNS]),
     // Most readers drag their first slider on the home page or in one of four lessons, so those
-    // load only what they use.
+    // skip what only the other labs share.
     Group::AllExcept(&["clock_skew", "quorum", "hash_ring", "saga", "lesson"]),
     Group::AllExcept(&["clock_skew"]),
 ];

@@ -94,7 +94,7 @@ fn labs_files(suffix: &str) -> Vec<(String, String)> {
 }
 
 /// The groups in `src/tools/xtask/chunks.rs`. Each has a file if its chunks share any code.
-const CHUNK_GROUPS: usize = 13;
+const CHUNK_GROUPS: usize = 20;
 
 #[test]
 fn each_lab_is_in_exactly_one_chunk() {
