@@ -291,16 +291,24 @@ pub fn stretch(data: &str, (width, height): Point) -> String {
     let mut path = String::new();
     let mut is_x = true;
     for token in data.split(' ') {
-        match token.parse::<f64>() {
-            Ok(value) => {
+        match parse_coordinate(token) {
+            Some(value) => {
                 let length = if is_x { width } else { height };
                 _ = write!(path, "{:.1} ", value * length / 2.0);
                 is_x = !is_x;
             }
-            Err(_) => path.push_str(token),
+            None => path.push_str(token),
         }
     }
     path
+}
+
+/// Parses a decimal such as `-.25`. Parsing it as an `f64` would add 13 kB to every lab's download.
+fn parse_coordinate(token: &str) -> Option<f64> {
+    let (whole, fraction) = token.split_once('.').unwrap_or((token, ""));
+    let digits: i64 = format!("{whole}{fraction}").parse().ok()?;
+    let scale = fraction.bytes().fold(1.0_f64, |scale, _| scale * 10.0);
+    Some(digits as f64 / scale)
 }
 
 /// Returns path data for a rectangle with round corners.
@@ -333,4 +341,16 @@ pub fn dots(range: std::ops::Range<usize>, total: usize, columns: usize, bottom:
         _ = write!(path, "M{x:.1} {y:.1}h0");
     }
     path
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn coordinates_parse_as_floats_do() {
+        for token in ["0", "-1", ".35", "-.02", "1.06", "-0.5700000000000001", "M", ""] {
+            assert_eq!(parse_coordinate(token), token.parse::<f64>().ok(), "{token}");
+        }
+    }
 }

@@ -248,7 +248,9 @@ impl Test {
             [id, symbol, other] => Self::Metric {
                 id: id.to_owned(),
                 operator: Operator::parse(symbol)?,
-                other: other.parse().map_or(Operand::Metric(other.to_owned()), Operand::Number),
+                // A lesson already loads the JSON parser, but not the standard float parser.
+                other: serde_json::from_str::<f64>(other)
+                    .map_or(Operand::Metric(other.to_owned()), Operand::Number),
             },
             _ => return None,
         })

@@ -187,7 +187,8 @@ pub fn pointer_position(
     event: &web_sys::MouseEvent,
 ) -> Option<(f64, f64)> {
     let svg = browser::closest(element, "svg")?;
-    let width: f64 = svg.get_attribute("viewBox")?.split(' ').nth(2)?.parse().ok()?;
+    // The browser's float parser keeps Rust's out of the labs bundle.
+    let width = js_sys::parse_float(svg.get_attribute("viewBox")?.split(' ').nth(2)?);
     let drawing = svg.get_bounding_client_rect();
     let scale = width / drawing.width();
 
