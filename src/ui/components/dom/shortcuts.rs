@@ -14,7 +14,7 @@ pub fn key(event: &KeyboardEvent) -> String {
 fn translate(key: String, code: &str, has_shift: bool) -> String {
     let is_character = key.chars().count() == 1;
     match (code.strip_prefix("Key"), code.strip_prefix("Digit")) {
-        (Some(letter), _) if is_character && !key.is_ascii() => letter.to_lowercase(),
+        (Some(letter), _) if is_character && !key.is_ascii() => letter.to_ascii_lowercase(),
         (_, Some(digit)) if is_character && !has_shift => digit.to_owned(),
         _ if code == "Slash" && (key == "." || !key.is_ascii()) => "/".to_owned(),
         _ => key,
