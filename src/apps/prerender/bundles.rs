@@ -9,6 +9,7 @@ use hb_components::site::lab_loader::{FAILED_EVENT, WASM_FETCH_PROPERTY};
 
 use crate::chunks::{self, ChunkConfig, ChunkFiles};
 use crate::digest;
+use crate::head_script::strip_comments;
 
 /// Defines `fetchWasm`, which loads every bundle and chunk.
 pub const FETCH_WASM: &str = include_str!("js/fetch_wasm.js");
@@ -75,6 +76,7 @@ pub fn fingerprint(dir: &Path, bundle: Bundle) -> Result<Script> {
         Some(config) => chunks::link(bundle.name, config, build_dir, dir, &glue)?,
         None => (glue, ChunkFiles::new()),
     };
+    let glue = strip_comments(&glue);
 
     let wasm_hash = digest::sha256(&read(&wasm_file)?);
     let content_hash = digest::short(format!("{glue}{wasm_hash}").as_bytes());
