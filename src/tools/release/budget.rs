@@ -60,7 +60,7 @@ pub fn check(dir: &Path) -> Result<()> {
         .filter(|&page| BUDGETS.iter().all(|budget| budget.page != page))
         .map(|page| Budget { page, code: LESSON, kilobytes: LESSON_KILOBYTES });
 
-    BUDGETS.into_iter().chain(other_lessons).try_for_each(|budget| downloads.check(&budget))
+    downloads.check(BUDGETS.into_iter().chain(other_lessons))
 }
 
 /// The files of a built site that its pages can download.
@@ -77,14 +77,21 @@ impl<'a> Downloads<'a> {
         Ok(Self { dir, files })
     }
 
-    fn check(&self, budget: &Budget<'_>) -> Result<()> {
-        let Budget { page, code, kilobytes } = *budget;
-        let size = self.bytes(page, code)? / 1_000;
+    /// Prints every page's size, and then fails if any is over its budget.
+    fn check<'b>(&self, budgets: impl IntoIterator<Item = Budget<'b>>) -> Result<()> {
+        let mut too_large = Vec::new();
+        for Budget { page, code, kilobytes } in budgets {
+            let size = self.bytes(page, code)? / 1_000;
+            eprintln!("/{page}: {size} of {kilobytes} kB");
+            if size > kilobytes {
+                too_large.push(format!("/{page} is over its budget."));
+            }
+        }
 
-        eprintln!("/{page}: {size} of {kilobytes} kB");
         ensure!(
-            size <= kilobytes,
-            "/{page} is over its budget. Move code into a chunk, or raise the limit in {}.",
+            too_large.is_empty(),
+            "{} Move code into a chunk, or raise the limit in {}.",
+            too_large.join(" "),
             file!()
         );
         Ok(())
@@ -186,7 +193,7 @@ mod tests {
         sh.write_file("labs-shared1-0123.wasm", String::from_iter(numbers))?;
 
         let downloads = Downloads::read(site.path())?;
-        let check = |page| downloads.check(&Budget { page, code: Code::Lab(&[]), kilobytes: 10 });
+        let check = |page| downloads.check([Budget { page, code: Code::Lab(&[]), kilobytes: 10 }]);
 
         assert!(check("raft").is_err_and(|error| error.to_string().contains("over its budget")));
         check("saga")
