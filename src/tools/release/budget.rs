@@ -31,18 +31,18 @@ const STYLES: [&str; 4] =
 /// What a lesson needs.
 const LESSON: Code = Code::Lab(&["lesson"]);
 /// The limit for a lesson that isn't in [`BUDGETS`]. The largest use the service simulator.
-const LESSON_KILOBYTES: usize = 1_280;
+const LESSON_KILOBYTES: usize = 1_040;
 
-/// Each is at most about 5% over the size that docs/bench-pages.md reports.
+/// Each is a few percent over the size of a release build.
 const BUDGETS: [Budget<'static>; 7] = [
-    Budget { page: "", code: Code::Lab(&[]), kilobytes: 635 },
-    Budget { page: "chapter/time-and-clocks", code: Code::Page(&[]), kilobytes: 675 },
-    Budget { page: "questions", code: Code::Page(&["questions"]), kilobytes: 850 },
-    Budget { page: "lesson/quorum", code: LESSON, kilobytes: 905 },
+    Budget { page: "", code: Code::Lab(&[]), kilobytes: 610 },
+    Budget { page: "chapter/time-and-clocks", code: Code::Page(&[]), kilobytes: 695 },
+    Budget { page: "questions", code: Code::Page(&["questions"]), kilobytes: 735 },
+    Budget { page: "lesson/quorum", code: LESSON, kilobytes: 790 },
     // This lab has an SQL parser.
-    Budget { page: "lesson/isolation", code: LESSON, kilobytes: 1_575 },
-    Budget { page: "lab/quorum", code: Code::Lab(&["workbench"]), kilobytes: 1_245 },
-    Budget { page: "design/ticket-sale", code: Code::Lab(&[]), kilobytes: 1_780 },
+    Budget { page: "lesson/isolation", code: LESSON, kilobytes: 1_410 },
+    Budget { page: "lab/quorum", code: Code::Lab(&["workbench"]), kilobytes: 1_180 },
+    Budget { page: "design/ticket-sale", code: Code::Lab(&[]), kilobytes: 1_695 },
 ];
 
 /// Prints the size of the main pages and of every lesson, and checks each against its budget.
