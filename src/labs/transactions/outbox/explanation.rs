@@ -11,6 +11,10 @@ impl Outcome {
     pub fn explain(&self) -> Explanation {
         let explanation = self.explain_fate();
         match self.cause {
+            Some(Cause::Rejected) if self.fate == Fate::NeverPlaced => {
+                let order = order_number(self.order.order);
+                explanation.with_callout(format!("The database rejected order {order}."))
+            }
             Some(cause) => explanation.with_callout(self.describe_cause(cause)),
             None => explanation,
         }

@@ -157,7 +157,9 @@ impl<'a> Trace<'a> {
     fn cause(&self, world: &Cluster<Outbox>, status: OrderStatus, fate: Fate) -> Option<Cause> {
         let order = status.order;
         match fate {
-            Fate::Phantom if self.rejected.contains(&order) => Some(Cause::Rejected),
+            Fate::Phantom | Fate::NeverPlaced if self.rejected.contains(&order) => {
+                Some(Cause::Rejected)
+            }
             Fate::Lost | Fate::Phantom => self.interrupted.contains(&order).then_some(Cause::Crash),
             Fate::Duplicated => self.why_repeated(order),
             Fate::InProgress | Fate::Shipped => self.incident(world, status),

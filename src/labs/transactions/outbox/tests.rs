@@ -186,6 +186,9 @@ fn the_run_does_not_wait_for_a_retry_that_cannot_help() {
 #[test]
 fn the_callout_names_the_one_order_that_was_not_saved() {
     let callout = explanation_of("crash-line=none;reject-first=on;at=end").callout.unwrap();
+    assert_eq!(callout, "The database rejected order 4711.");
+
+    let callout = explanation_of("strategy=outbox;crash-line=1;at=end").callout.unwrap();
     assert_eq!(callout, "Order 4711 wasn’t saved, so it doesn’t ship.");
 }
 
