@@ -100,6 +100,11 @@ fn summarize_change(world: &HashRing) -> Option<String> {
         return Some(format!("{opening} too, but no key is lost: {share} move on the ring."));
     }
 
+    // A scheme that ignores the change would look better for moving nothing.
+    if event.kind.is_ignored_by(baseline) {
+        return Some(format!("When {change}, {amount} move {}.", scheme_phrase(selected, ring)));
+    }
+
     Some(format!(
         "When {change}, {amount} move {}, vs. {} {}.",
         scheme_phrase(selected, ring),

@@ -301,3 +301,9 @@ fn the_last_server_keeps_its_keys() {
     let refilled = "nodes=1;do=1s:fail:n1,2s:remove:n1,3s:add:100%";
     assert_eq!(metric(refilled, Metric::UnavailablePermille), 1_000);
 }
+
+#[test]
+fn a_resize_is_not_compared_with_a_scheme_that_ignores_it() {
+    let headline = explanation_of("scheme=ring;do=1s:weigh:n1:200%;at=end").headline;
+    assert!(headline.ends_with("move on the ring."), "{headline}");
+}
