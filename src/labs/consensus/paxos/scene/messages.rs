@@ -148,7 +148,7 @@ impl Painter<'_> {
         let number = if self.reported_sequence().is_some() { "2. " } else { "" };
         let text = format!("{number}“I voted {}”", params.value_name(report.value));
         let anchor = route.point_at(0.55).offset(inward * 18.0, -7.0);
-        let label = Label::new(text, anchor, tone).size(self.layout.text_size());
+        let label = Label::new(text, anchor, tone).size(self.layout.text_size()).with_halo();
         self.scene.add_first_that_fits("report", [label.align(extending(inward))]);
     }
 }
