@@ -6,8 +6,9 @@ use leptos::prelude::*;
 
 use super::playback::Playback;
 
-/// The share of the timeline, in percent, that a label needs for itself.
-const LABEL_WIDTH_PERCENT: f64 = 24.0;
+/// The share of the timeline, in percent, that a label needs for itself. It exceeds the label's
+/// maximum width, because neighbors are shifted toward each other.
+const LABEL_WIDTH_PERCENT: f64 = 30.0;
 /// How many of the latest faults and actions are listed. The event log has the others.
 const MAX_LISTED: usize = 6;
 
