@@ -282,6 +282,20 @@ fn heal_restores_delivery() {
 }
 
 #[test]
+fn rejoining_does_not_claim_to_reach_an_isolated_node() {
+    let faults = [
+        (1, "partition", ActionTarget::Nodes(1), 0),
+        (2, "partition", ActionTarget::Nodes(2), 0),
+        (3, "rejoin", ActionTarget::Nodes(1), 0),
+    ];
+    check(
+        &[],
+        &faults,
+        &["3 the links between n1 and every node that isn’t isolated are restored"],
+    );
+}
+
+#[test]
 fn reports_repairs_and_full_recovery() {
     let faults = [
         (1, "partition", ActionTarget::Nodes(1), 0),

@@ -230,6 +230,10 @@ impl<P: Protocol> Event<P> {
                 name(*b),
                 healed_suffix(*is_healed)
             ),
+            EventKind::Rejoined { side, is_healed: false } => format!(
+                "the links between {} and every node that isn’t isolated are restored",
+                format_nodes(*side, name)
+            ),
             EventKind::Rejoined { side, is_healed } => format!(
                 "the links between {} and the other nodes are restored{}",
                 format_nodes(*side, name),
