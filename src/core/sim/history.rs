@@ -31,6 +31,7 @@ pub struct Entry<E> {
 #[derive(Clone)]
 pub struct History<W: World> {
     actions: Vec<Action>,
+    action_events: Vec<(Action, usize)>,
     entries: Vec<Entry<W::Event>>,
     checkpoints: Checkpoints<W>,
     seek_cache: SeekCache<W>,
@@ -71,6 +72,7 @@ impl<W: World> History<W> {
         let mut stepper = Stepper { world, actions_applied: 0, steps: 0 };
         let mut checkpoints = Checkpoints::new(&stepper);
         let mut entries = Vec::new();
+        let mut action_events = Vec::new();
         let mut verdicts = Self::initial_verdicts(&stepper.world);
         let mut truncated = false;
 
@@ -81,6 +83,9 @@ impl<W: World> History<W> {
             }
             if let Some(entry) = stepper.execute(next_step) {
                 check_invariants(&mut verdicts, CheckTiming::EveryEvent, &stepper.world, entry.at);
+                if let NextStep::Action(action) = next_step {
+                    action_events.push((action, entries.len()));
+                }
                 entries.push(entry);
             }
             checkpoints.maybe_save(&stepper);
@@ -94,6 +99,7 @@ impl<W: World> History<W> {
 
         Self {
             actions,
+            action_events,
             entries,
             checkpoints,
             seek_cache: SeekCache::default(),
@@ -229,6 +235,8 @@ pub trait DynHistory: Any + Debug + Send + Sync {
     fn describe(&self, index: usize) -> Option<String>;
     /// Returns the importance of the event at an index, or [`Importance::Normal`] past the end.
     fn importance(&self, index: usize) -> Importance;
+    /// Returns each action that produced an event, timed as it ran, with that event's index.
+    fn action_events(&self) -> &[(Action, usize)];
     /// Returns whether each action would have an effect just after `at`. See [`World::can_apply`].
     fn can_apply(&self, at: Micros, actions: &[Action]) -> Vec<bool>;
     /// Returns what the reader can do to `selection` just after `at`. See [`World::offers`].
@@ -286,6 +294,10 @@ impl<W: World> DynHistory for History<W> {
     fn importance(&self, index: usize) -> Importance {
         let entry = self.entries.get(index);
         entry.map_or(Importance::Normal, |entry| self.start().importance(&entry.event))
+    }
+
+    fn action_events(&self) -> &[(Action, usize)] {
+        &self.action_events
     }
 
     fn can_apply(&self, at: Micros, actions: &[Action]) -> Vec<bool> {

@@ -5,8 +5,6 @@ use crate::prose::{as_sentence, capitalize};
 use crate::protocol::faults;
 use crate::{Action, ActionTarget, DynHistory, Importance, Micros, Run};
 
-/// How long after its requested time an action can run, because no two events share a timestamp.
-const ACTION_SLACK: Micros = Micros(50);
 /// The most milestones that can be told apart on a timeline. A run with more has none marked.
 const MAX_MILESTONES: usize = 16;
 
@@ -39,27 +37,20 @@ pub fn marks(run: &Run, history: &dyn DynHistory) -> Vec<Mark> {
     let events = |wanted: &'static [Importance]| {
         (0..history.event_count()).filter(move |index| wanted.contains(&history.importance(*index)))
     };
-    let event_mark = |index, kind| {
-        let sentence = as_sentence(&history.describe(index)?);
-        // `as_sentence` leaves one letter alone, since it can be a variable.
-        let sentence = if sentence.starts_with("a ") { capitalize(&sentence) } else { sentence };
-        Some(Mark { at: history.event_time(index)?, kind, label: None, sentence })
-    };
 
-    let faults = events(&[Importance::Fault]);
-    let mut marks =
-        Vec::from_iter(faults.filter_map(|index| event_mark(index, MarkKind::Intervention)));
-    for actions in run.actions.chunk_by(|first, second| second.at <= first.at.plus(ACTION_SLACK)) {
-        if !actions.iter().all(|action| is_futile_fault(history, action)) {
-            add_actions(&mut marks, run, history, actions);
-        }
-    }
+    let actions = history.action_events();
+    let mut marks = Vec::from_iter(
+        actions.iter().filter_map(|(action, index)| action_mark(run, history, action, *index)),
+    );
+
+    let is_scheduled = |index: &usize| actions.iter().all(|(_, caused)| caused != index);
+    let faults = events(&[Importance::Fault]).filter(is_scheduled);
+    marks.extend(faults.filter_map(|index| event_mark(history, index, MarkKind::Intervention)));
 
     let milestones = Vec::from_iter(events(&[Importance::Milestone, Importance::Setback]));
     if milestones.len() <= MAX_MILESTONES {
-        marks.extend(
-            milestones.into_iter().filter_map(|index| event_mark(index, MarkKind::Milestone)),
-        );
+        let mark = |index| event_mark(history, index, MarkKind::Milestone);
+        marks.extend(milestones.into_iter().filter_map(mark));
     }
 
     let verdicts = history.verdicts().iter().filter(|verdict| verdict.applies);
@@ -73,45 +64,39 @@ pub fn marks(run: &Run, history: &dyn DynHistory) -> Vec<Mark> {
     marks
 }
 
-/// Returns whether the action is a fault that changes nothing, such as a restart of a running
-/// node after another action was undone.
-fn is_futile_fault(history: &dyn DynHistory, action: &Action) -> bool {
-    let first = history.count_until(action.at.minus(Micros(1)));
-    let mut events = first..history.count_until(action.at.plus(ACTION_SLACK));
-
-    faults::is_fault(action.kind)
-        && action.at > Micros::ZERO
-        && events.all(|index| history.importance(index) != Importance::Fault)
-        && history.can_apply(action.at.minus(Micros(1)), std::slice::from_ref(action)) == [false]
+fn event_mark(history: &dyn DynHistory, index: usize, kind: MarkKind) -> Option<Mark> {
+    let sentence = as_sentence(&history.describe(index)?);
+    // `as_sentence` leaves one letter alone, since it can be a variable.
+    let sentence = if sentence.starts_with("a ") { capitalize(&sentence) } else { sentence };
+    Some(Mark { at: history.event_time(index)?, kind, label: None, sentence })
 }
 
-/// Marks actions that happen at about the same time, unless each has a fault's mark already.
-fn add_actions(marks: &mut Vec<Mark>, run: &Run, history: &dyn DynHistory, actions: &[Action]) {
-    let Some((first, last)) = actions.first().zip(actions.last()) else { return };
-    let period = first.at..=last.at.plus(ACTION_SLACK);
-    let mut faults = Vec::from_iter(marks.extract_if(.., |mark| period.contains(&mark.at)));
-    let own_marks = actions.iter().map(|action| action_mark(run, history, action));
+/// Marks the action that produced the event at `index`, unless it's a fault that changed nothing.
+fn action_mark(run: &Run, history: &dyn DynHistory, action: &Action, index: usize) -> Option<Mark> {
+    let event = event_mark(history, index, MarkKind::Intervention)?;
+    let is_lab_action = !faults::is_fault(action.kind);
+    let description = describe_action(run, action);
+    let label = Some(match (action.on, run.lab.action(action.kind)) {
+        (ActionTarget::Node(_), _) | (_, None) => description.clone(),
+        (_, Some(kind)) => kind.label.to_owned(),
+    });
 
-    // Nothing says which action caused which fault, so it's all of one list or all of the other.
-    if faults.len() < actions.len() {
-        return marks.extend(own_marks);
-    }
-    if faults.len() == actions.len() {
-        for (fault, own) in faults.iter_mut().zip(own_marks) {
-            fault.label = own.label;
+    match history.importance(index) {
+        Importance::Fault => Some(Mark { label, ..event }),
+        // When a lab refuses an action, its event says why.
+        Importance::Setback if is_lab_action => Some(event),
+        _ if is_futile(history, action) => is_lab_action.then_some(event),
+        _ => {
+            let sentence = as_sentence(&name_message(&description, history, action));
+            Some(Mark { label, sentence, ..event })
         }
     }
-    marks.append(&mut faults);
 }
 
-fn action_mark(run: &Run, history: &dyn DynHistory, action: &Action) -> Mark {
-    let description = describe_action(run, action);
-    let sentence = as_sentence(&name_message(&description, history, action));
-    let label = match (action.on, run.lab.action(action.kind)) {
-        (ActionTarget::Node(_), _) | (_, None) => description,
-        (_, Some(kind)) => kind.label.to_owned(),
-    };
-    Mark { at: action.at, kind: MarkKind::Intervention, label: Some(label), sentence }
+/// Returns whether an action changed nothing, such as a restart of a running node.
+fn is_futile(history: &dyn DynHistory, action: &Action) -> bool {
+    action.at > Micros::ZERO
+        && history.can_apply(action.at.minus(Micros(1)), std::slice::from_ref(action)) == [false]
 }
 
 /// Adds a message's route and contents to its number in the description of an action on it.
@@ -165,6 +150,17 @@ mod tests {
         let run = link::decode_strict(&LAB, "do=5ms:drop:m8,5ms:drop:m9").unwrap();
         let marks = marks(&run, (LAB.engine.history)(&run).as_ref());
         assert!(marks.iter().all(|mark| mark.kind != MarkKind::Intervention), "{marks:?}");
+    }
+
+    #[test]
+    fn a_fault_is_judged_at_the_moment_when_it_runs() {
+        // The first drop is beside a fault that works, and the second is just after m1 arrives.
+        let actions = "do=5ms:greet:n1,6ms:drop:m9,6ms:pause:n1,15ms:drop:m1";
+        let run = link::decode_strict(&LAB, actions).unwrap();
+        let mut marks = marks(&run, (LAB.engine.history)(&run).as_ref());
+        marks.retain(|mark| mark.kind == MarkKind::Intervention);
+
+        assert_eq!(marks.len(), 2, "{marks:?}");
     }
 
     #[test]

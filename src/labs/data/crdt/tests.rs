@@ -214,3 +214,10 @@ fn diverged_texts_are_not_quoted_as_equal() {
                 do=1ms:type:n1:1,2ms:line,3ms:type:n1:2,4ms:type:n2:3,5ms:line;at=end";
     assert!(explanation_of(link).headline.contains("texts that differ after “Buy milk.abc"));
 }
+
+#[test]
+fn typing_into_an_account_is_not_listed() {
+    let link = "data=account;input=1:0:red;do=20ms:type:n1:1";
+    let marks = hb_sim::timeline::marks(&parse_run(link), &simulate(link));
+    assert!(marks.is_empty(), "{marks:?}");
+}

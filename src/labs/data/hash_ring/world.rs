@@ -13,8 +13,8 @@ use super::params::{Params, max_node_id};
 use super::share::Share;
 use super::{Metric, invariants, offers};
 use hb_sim::{
-    Action, ActionTarget, Config, EventClass, Explanation, History, Lab, Micros, Offer, Property,
-    Queue, Run, World, cast,
+    Action, ActionTarget, Config, EventClass, Explanation, History, Importance, Lab, Micros, Offer,
+    Property, Queue, Run, World, cast,
 };
 use hb_theory::hashing::{Node, NodeFilter, Placement, Ring, Scheme};
 
@@ -413,6 +413,13 @@ impl World for HashRing {
 
     fn describe(&self, event: &Event) -> String {
         event.describe(&self.params)
+    }
+
+    fn importance(&self, event: &Event) -> Importance {
+        match event.kind {
+            EventKind::Rejected(_) => Importance::Setback,
+            _ => Importance::Normal,
+        }
     }
 
     fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {

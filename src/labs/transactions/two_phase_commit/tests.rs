@@ -483,3 +483,10 @@ fn a_logged_commit_confirms_a_guess_while_checkout_is_down() {
     let link = "crash-at=30ms;delay=5ms;do=20003us:commit:n2;at=31ms";
     assert!(explanation_of(link).callout.unwrap().ends_with("checkout agrees."));
 }
+
+#[test]
+fn a_refused_rollback_is_listed_with_its_reason() {
+    let link = "read-only=2;do=200ms:roll-back:n3";
+    let marks = hb_sim::timeline::marks(&parse_run(link), &simulate(link));
+    assert!(marks.iter().any(|mark| mark.sentence.contains("nothing to resolve")), "{marks:?}");
+}
