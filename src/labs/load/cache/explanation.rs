@@ -57,7 +57,7 @@ impl Traffic {
         let reads = self.hits + self.waits;
         let hit_ratio = || format::error_rate(self.hits as f64 / reads as f64);
         let cause = match self.miss_cause {
-            Some(MissCause::Expiration) => "When the TTL expires".to_owned(),
+            Some(MissCause::Expiration) => "Counting every TTL expiration".to_owned(),
             Some(MissCause::Flush { at }) => format!("With a flush at {}", format::duration(at)),
             None if reads > 0 && self.flushes > 0 => format!(
                 "With {} and a hit ratio of {}",

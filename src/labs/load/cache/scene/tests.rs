@@ -96,3 +96,10 @@ fn a_crashed_cache_says_why_reads_do_not_fall_back() {
         assert_eq!(scene.layout_problems(), [""; 0]);
     }
 }
+
+#[test]
+fn totals_are_not_attributed_to_one_expiration() {
+    let history = simulate("scenario=small-stampede;protection=coalescing;length=24s");
+    let scene = draw(&history, history.end(), Canvas::Wide);
+    assert!(scene.description().contains("Counting every TTL expiration, 63 reads wait"));
+}
