@@ -76,8 +76,8 @@ fn name_band(scene: &mut Scene, name: &str, upper: &Trend, lower: Option<&Trend>
     let Some(top) = middle(upper) else { return };
     let bottom = lower.and_then(middle).map_or(upper.bounds.bottom, |point| point.y);
 
-    if bottom - top.y >= MIN_HEIGHT {
-        let label = Label::new(name, top.offset(0.0, 12.0), upper.tone).align(Align::End);
+    let label = Label::new(name, top.offset(0.0, 12.0), upper.tone).align(Align::End);
+    if bottom - top.y >= MIN_HEIGHT && !crosses(upper, label.bounds()) {
         scene.add_first_that_fits(format!("chart/band/{name}"), [label]);
     }
 }

@@ -125,3 +125,12 @@ fn a_lasting_storm_is_not_dated_from_a_later_fault() {
     let scene = last_scene("scenario=storm;length=7s;do=5500ms:slow:n1,6s:restore:n1");
     assert!(scene.description().starts_with("The service is down: 700"));
 }
+
+#[test]
+fn a_jagged_line_does_not_run_through_its_name() {
+    let scene = last_scene(
+        "mode=overload;length=16s;backoff=1s;jitter=none;layers=3;rate=200;capacity=300;\
+         do=2800001us:crash:n2,7100002us:restart:n2",
+    );
+    assert_eq!(scene.text_of("chart/band/retries"), None);
+}
