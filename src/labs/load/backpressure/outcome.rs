@@ -7,7 +7,7 @@ use hb_sim::{History, Micros};
 use super::invariants::{KEEPS_UP, MAX_QUEUE};
 use super::moment::Moment;
 use super::params::QueueOrder;
-use super::world::{Backpressure, CRITICAL, LATENCY_TARGET};
+use super::world::{Backpressure, CRITICAL, LATENCY_TARGET, rejected};
 
 /// What has happened by one moment.
 pub(super) struct Outcome<'a> {
@@ -73,6 +73,7 @@ impl Finding {
     pub fn of(moment: &Moment<'_>) -> Option<Self> {
         let has_failed =
             |failure| moment.recent.sum(Scope::Overall, |stats| stats.failed_with(failure)) > 0;
+        let rejections = rejected(&moment.totals);
         let order = match moment.params.order {
             QueueOrder::Priority if moment.params.critical == 0 => QueueOrder::Fifo,
             order => order,
@@ -84,6 +85,9 @@ impl Finding {
             Some(Self::Slow)
         } else if moment.is_backed_up() {
             Some(Self::BackedUp(order))
+        } else if moment.totals.failed() > 2 * rejections {
+            // A crash caused most of the failures, so the queue doesn't explain them.
+            None
         } else if has_failed(Failure::Shed) {
             Some(Self::Shed)
         } else if has_failed(Failure::QueueFull) && order == QueueOrder::Priority {
