@@ -60,6 +60,9 @@ impl Outcome {
             Stage::RetryFailed => "Clients retry only once, and a retry failed too.".to_owned(),
             Stage::Undetected => format!("The registry doesn’t know {name} is down."),
             Stage::StaleLists => format!("Out-of-date lists still send requests to {name}."),
+            Stage::DetectedLate(time) => {
+                format!("The registry took {} to drop {name}.", format::duration(time))
+            }
             Stage::StoppedEarly => format!("{name} went down while clients still listed it."),
             Stage::Aborted => format!("{name} stopped with requests still running."),
             Stage::Stopped => format!("{name} stopped after every client dropped it."),

@@ -47,6 +47,8 @@ pub(super) enum Stage {
     Undetected,
     /// It's down and deregistered, but some clients still list it.
     StaleLists,
+    /// It stayed registered for this long after going down, which is longer than a list is cached.
+    DetectedLate(Micros),
     /// It went down before the last client dropped it.
     StoppedEarly,
     /// It waited for the clients, but not for its last requests.
@@ -72,6 +74,7 @@ impl Outcome {
                 .iter()
                 .any(|source| source.node.instance == instance && source.failure == Failure::Reset)
         };
+        let undetected = moment.params.deregistered_at().minus(moment.params.stopped_at());
 
         let stage = match moment.fault() {
             None if moment.is_registered() => Stage::Serving,
@@ -85,6 +88,7 @@ impl Outcome {
             },
             Some(_) if moment.is_registered() => Stage::Undetected,
             Some(_) if is_listed => Stage::StaleLists,
+            Some(_) if undetected > moment.params.refresh => Stage::DetectedLate(undetected),
             Some(_) if moment.callers_at(moment.params.stopped_at()) > 0 => Stage::StoppedEarly,
             Some(_) if has_aborted() => Stage::Aborted,
             Some(_) => Stage::Stopped,

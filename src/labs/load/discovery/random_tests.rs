@@ -51,6 +51,7 @@ fn check_causes(sample: &Sample<'_, Discovery>, outcome: &Outcome) {
             .any(|&(failure, count)| failure == Failure::Reset && count >= outcome.lost),
         Stage::Undetected => is_down && is_registered,
         Stage::StaleLists => is_down && !is_registered && now <= refreshed_at,
+        Stage::DetectedLate(_) => is_down && !is_registered && params.mode != Mode::DeregisterFirst,
         Stage::StoppedEarly => is_down && params.stopped_at() < refreshed_at,
         Stage::Aborted => is_down && has_had(Failure::Reset),
         Stage::Stopped => is_down && !has_had(Failure::Unavailable),

@@ -117,3 +117,9 @@ fn a_deploys_losses_are_not_pinned_on_its_last_instance() {
         scene_at("refresh=1s;replace=2", 9).text_of("result").unwrap().ends_with("lost in all")
     );
 }
+
+#[test]
+fn slow_detection_is_not_blamed_on_the_clients() {
+    let scene = scene_at("mode=hung;refresh=1s;check=1s", 7);
+    assert_eq!(scene.text_of("callout").unwrap(), "The registry took 3.5 s to drop Stock C.");
+}
