@@ -131,20 +131,26 @@ fn a_remote_leads_a_whole_meeting() {
 
     browser().run_test(|session| async move {
         let count = present_sagas(&session).await;
+        let mut follows_vote = false;
         for number in 1..=count {
             wait_for_slide(&session, number).await;
             session.expect(&format!("slide {number} fits"), FITS).await;
 
             let label = session.eval_string(LABEL).await;
-            if label.starts_with("Demo") || label == "Another vote" {
+            if label.starts_with("Demo") {
                 session.find(".slide .scene").await;
                 session.find(".slide a[href^='lab/']").await;
                 session.expect("nothing gives away the vote", &format!("!{SHOWS_RESULT}")).await;
-            } else if label == "With a change" {
+            } else if label == "Another vote" {
+                let is_alone = "!document.querySelector('.slide-scene')";
+                session.expect("the previous result is gone", is_alone).await;
+            } else if follows_vote || label == "With a change" {
+                assert_eq!(label == "Answer", follows_vote);
                 session.wait_until("the result is shown", SHOWS_RESULT).await;
             } else if label.starts_with("Group exercise") {
                 session.wait_for_text(".presenter-timer", "left").await;
             }
+            follows_vote = label == "Another vote";
 
             // A slider would take the remote's keys if it could.
             session.execute("document.querySelector('.slide input[type=range]')?.focus()").await;

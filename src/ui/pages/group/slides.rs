@@ -78,13 +78,16 @@ fn content(deck: &Deck, index: usize) -> Option<Content> {
         Slide::Title => opening(deck),
         Slide::Ask(prompt) => item(meeting, prompt, Side::Ask),
         Slide::Answer(prompt) => item(meeting, prompt, Side::Answer),
-        Slide::Vote(_, ask) => {
-            let previous = content(deck, index.checked_sub(1)?)?;
-            let body = (previous.body, block(ask)).into_any();
-            Content { label: "Another vote".to_owned(), body, ..previous }
-        }
+        Slide::Vote(item, ask) => Content {
+            label: "Another vote".to_owned(),
+            title: item_title(&item.subject, meeting),
+            body: block(ask),
+            notes: Some(item_notes(&item.subject)),
+            // The previous run would look like the answer, and the next one would give it away.
+            scene: None,
+        },
         Slide::Change(item, change) => Content {
-            label: "With a change".to_owned(),
+            label: String::from(if change.ask.is_some() { "Answer" } else { "With a change" }),
             title: item_title(&item.subject, meeting),
             body: block(&change.text),
             notes: Some(item_notes(&item.subject)),
