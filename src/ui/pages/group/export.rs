@@ -22,11 +22,12 @@ pub fn ExportResponses(meeting: Meeting) -> impl IntoView {
 
     view! {
         <details class="card group-step" data-part="send">
-            <summary>"Send your answers"</summary>
+            <summary>"Send your answers (optional)"</summary>
             <p>
                 "This includes your name, what you’ve done from this list, your grades, your \
-                 written answers, and your design if the list has a challenge. Send it to the \
-                 meeting leader."
+                 written answers, and your design if the list has a challenge. Nothing is sent \
+                 automatically. If your leader collects answers, send them the link or the file \
+                 before the meeting."
             </p>
             <label class="field">
                 <span>

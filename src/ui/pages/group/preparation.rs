@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use super::question::GroupQuestion;
+use super::question::{GroupQuestion, open_question, question_anchor};
 use crate::library::{Library, LoadState};
 use hb_book::{Activity, Courses, Session, describe_missing};
 use hb_components::site::study_store;
@@ -116,6 +116,17 @@ fn next_button(activities: Vec<Activity>) -> AnyView {
     });
 
     let content = move || match progress.get() {
+        Some((verb, next)) if next.assignment.kind == AssignmentKind::Question => {
+            let anchor = question_anchor(&next.assignment.id);
+            let open = move |_| open_question(&anchor);
+            let text = format!("{verb}: {}", next.title);
+            view! {
+                <button type="button" class="button primary" on:click=open>
+                    {text}
+                </button>
+            }
+            .into_any()
+        }
         Some((verb, next)) => link(&next, "button primary", format!("{verb}: {}", next.title)),
         None => view! { <strong>"✓ You’re ready for this meeting."</strong> }.into_any(),
     };

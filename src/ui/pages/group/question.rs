@@ -3,6 +3,7 @@
 
 use leptos::html::Details;
 use leptos::prelude::*;
+use leptos_router::hooks::use_location;
 
 use crate::markup::HtmlBlock;
 use crate::question_drill::{ModelAnswer, grade_label};
@@ -12,6 +13,31 @@ use hb_components::dom::browser;
 use hb_components::site::study_store;
 use hb_study::{Answers, Assignment, AssignmentKind, Grade, MAX_RESPONSE_CHARS};
 
+/// Returns the anchor of the question with this ID on the group's page.
+pub fn question_anchor(id: &str) -> String {
+    format!("answer-{id}")
+}
+
+/// Expands the question at this anchor, and moves to it.
+pub fn open_question(anchor: &str) {
+    if let Some(details) = document().get_element_by_id(anchor) {
+        let _ = details.set_attribute("open", "");
+        details.scroll_into_view();
+        browser::focus_selector(&format!("#{anchor} > summary"));
+    }
+}
+
+/// Opens a question if the URL has its anchor. The questions can load after the page has scrolled.
+fn open_when_linked(anchor: String) {
+    let fragment = use_location().hash;
+    Effect::new(move |_| {
+        if fragment.get().trim_start_matches('#') == anchor.as_str() {
+            let anchor = anchor.clone();
+            request_animation_frame(move || open_question(&anchor));
+        }
+    });
+}
+
 /// A collapsible question whose summary shows the reader's grade, or else how many `minutes` it
 /// takes.
 #[component]
@@ -19,6 +45,9 @@ pub fn GroupQuestion(card: QuestionCard, minutes: u16) -> impl IntoView {
     let details = NodeRef::<Details>::new();
     let is_revealed = RwSignal::new(false);
     let id = StoredValue::new(card.id.clone());
+
+    let anchor = question_anchor(&card.id);
+    open_when_linked(anchor.clone());
 
     let grade = move || {
         let key = id.with_value(|id| card_key(id));
@@ -44,7 +73,7 @@ pub fn GroupQuestion(card: QuestionCard, minutes: u16) -> impl IntoView {
         id.with_value(|id| study_store::update(|doc, now| doc.set_my_answer(id, &text, now)));
     };
 
-    // The link to the next activity checks a question off without a grade.
+    // Saved progress can have a question that is checked off without a grade.
     let task = StoredValue::new(Assignment::new(AssignmentKind::Question, &card.id).task_key());
     let is_checked =
         move || study_store::with(|doc| doc.task_checked_at(&task.read_value()).is_some());
@@ -89,13 +118,13 @@ pub fn GroupQuestion(card: QuestionCard, minutes: u16) -> impl IntoView {
     };
 
     view! {
-        <details class="group-question" node_ref=details>
+        <details class="group-question" id=anchor node_ref=details>
             <summary>
                 <HtmlBlock markup=card.prompt class="group-prompt" />
                 <span class="muted">{status}</span>
             </summary>
             <label class="field">
-                <span>"A short answer to share with the group"</span>
+                <span>"Write a short answer first. You can send it to the leader later."</span>
                 <textarea
                     rows="3"
                     maxlength=MAX_RESPONSE_CHARS.to_string()

@@ -1,5 +1,7 @@
 //! The preparation for the reader's next meeting, for other pages to link to.
 
+use super::URL;
+use super::question::question_anchor;
 use crate::library::{Library, LoadState};
 use hb_book::Activity;
 use hb_components::site::{clock, study_store};
@@ -14,8 +16,8 @@ pub struct CourseTask {
     pub url: String,
     /// Whether the reader has done it, or checked it off.
     pub is_done: bool,
-    /// How to mark it as done.
-    pub completion: Completion,
+    /// How to mark it as done, unless it takes an answer.
+    pub completion: Option<Completion>,
 }
 
 /// Returns the preparation for the reader's next meeting, in order, and subscribes to it. It's
@@ -38,11 +40,21 @@ pub fn course_tasks(library: &Library) -> Vec<CourseTask> {
 
     let task = |activity: &Activity| CourseTask {
         title: activity.title.clone(),
-        url: activity.url.clone(),
+        url: task_url(activity),
         is_done: study_store::with(|doc| activity.is_done(doc)),
-        completion: completion(&activity.assignment),
+        completion: (activity.assignment.kind != AssignmentKind::Question)
+            .then(|| completion(&activity.assignment)),
     };
     courses.preparation(&next.meeting).into_iter().map(task).collect()
+}
+
+/// Returns where to do an activity. A question's own page starts with the answer, so members answer
+/// it on the group's page.
+fn task_url(activity: &Activity) -> String {
+    match activity.assignment.kind {
+        AssignmentKind::Question => format!("{URL}#{}", question_anchor(&activity.assignment.id)),
+        _ => activity.url.clone(),
+    }
 }
 
 /// Returns how to mark an assignment as done. Reading is marked as read, and the rest is checked

@@ -94,7 +94,7 @@ fn course_activities(library: &Library) -> Vec<Activity> {
         url: task.url,
         is_done: task.is_done,
         is_ahead: false,
-        completion: Some(task.completion),
+        completion: task.completion,
     });
     activities.collect()
 }
