@@ -154,12 +154,19 @@ fn row(activity: &Activity) -> AnyView {
     let link = link(activity, "", activity.title.clone());
     let minutes = format!("{}\u{a0}min", activity.minutes);
 
+    // One tap marks a chapter as read, so the reader must be able to take that back.
+    let is_chapter = activity.assignment.kind == AssignmentKind::Chapter;
     let activity = StoredValue::new(activity.clone());
     let is_done = move || study_store::with(|doc| activity.read_value().is_done(doc));
-    let is_recorded = move || study_store::with(|doc| activity.read_value().shows_done(doc));
+    let is_recorded =
+        move || !is_chapter && study_store::with(|doc| activity.read_value().shows_done(doc));
     let check = move |event| {
-        let key = activity.read_value().assignment.task_key();
-        study_store::update(|doc, now| doc.check_task(&key, event_target_checked(&event), now));
+        let is_checked = event_target_checked(&event);
+        let assignment = activity.read_value().assignment.clone();
+        study_store::update(|doc, now| doc.check_task(&assignment.task_key(), is_checked, now));
+        if is_chapter {
+            study_store::update(|doc, now| doc.mark_chapter(&assignment.id, is_checked, now));
+        }
     };
 
     view! {
