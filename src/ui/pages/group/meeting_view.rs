@@ -182,6 +182,7 @@ fn Tools(open: OpenPlan) -> impl IntoView {
             <button type="button" data-command="copy-link" hidden=is_damaged on:click=copy>
                 "Copy link"
             </button>
+            <CopyStatus copied=open.group.copied />
             <LeaderTools open>
                 <button type="button" data-command="present" hidden=is_editing on:click=present>
                     "Present"
@@ -194,7 +195,6 @@ fn Tools(open: OpenPlan) -> impl IntoView {
             <strong class="group-reminder" role="status">
                 {reminder}
             </strong>
-            <CopyStatus copied=open.group.copied />
             <span role="status">{open.status}</span>
         </div>
         <Presentation open cover />
