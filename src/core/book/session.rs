@@ -55,7 +55,7 @@ pub enum Slide {
     Ask(Prompt),
     /// An item's answer.
     Answer(Prompt),
-    /// The question before a change, which is added to the previous slide.
+    /// The question before a change.
     Vote(AgendaItem, Markup),
     /// One of the changes that follow a demo's answer.
     Change(AgendaItem, PlannedChange),
