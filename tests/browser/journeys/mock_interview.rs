@@ -85,6 +85,28 @@ fn a_short_interview_ends_with_a_debrief_and_cards_to_review() {
 }
 
 #[test]
+fn the_debrief_reflects_what_was_asked_and_typed() {
+    browser().run_test(|session| async move {
+        session.open("/interview/?problem=url-shortener&minutes=20").await;
+        session.click("[data-command=begin][href$='url-shortener&minutes=20']").await;
+        session.wait_for_text(".mock [role=timer]", "left").await;
+        session.set(".mock textarea", "How many clicks?").await;
+        next(&session, "Requirements").await;
+        skip_to(&session, "Estimates").await;
+        skip_to(&session, "API and data").await;
+        for phase in ["Design", "A new requirement", "Follow-ups"] {
+            skip_to(&session, phase).await;
+        }
+        session.wait_for_text(".mock .interviewer", "How long is a code").await;
+        session.click("[data-command=finish]").await;
+
+        session.wait_for_text(".mock-expected", "301 and 302").await;
+        session.wait_for_text(".mock-asked", "length of a code").await;
+        session.wait_for_text(".mock-unasked", "a primary is down").await;
+    });
+}
+
+#[test]
 fn a_far_off_estimate_is_challenged_and_a_drawing_survives_a_reload() {
     let mut designs = book().worked_designs.iter();
     let design = designs.find(|design| design.page.card.slug == "ticket-sale").unwrap();

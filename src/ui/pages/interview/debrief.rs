@@ -28,8 +28,10 @@ struct Point {
     text: Markup,
     /// Where the worked design explains it, unless the debrief already shows its answer.
     section: Option<Heading>,
-    /// Whether the interviewer brought it up.
+    /// Whether it came up, and so counts if it was missed.
     was_raised: bool,
+    /// Whether one of the interviewer's questions is about it.
+    has_question: bool,
 }
 
 /// A question from the interviewer that the reader answered in writing.
@@ -135,23 +137,33 @@ fn compare_exchange(mock: Mock, exchange: Exchange) -> AnyView {
     side_by_side(inline(&script.prompt), yours(mock, field), script.answer, Some(check))
 }
 
-/// Renders the points that came up, and then those that didn't.
+/// Renders the points that every answer needs, those that a question raised, and the rest.
 fn rubric(mock: Mock) -> impl IntoView {
     let (raised, others): (Vec<_>, Vec<_>) =
         points(mock).into_iter().partition(|point| point.was_raised);
+    let (asked, expected): (Vec<_>, Vec<_>) =
+        raised.into_iter().partition(|point| point.has_question);
     let checklists = |points: &[Point]| {
         let levels = mock.rubric().into_iter();
         levels.filter_map(|(level, _)| level_checklist(mock, level, points)).collect_view()
     };
 
     let is_all_raised = others.is_empty();
-    let raised = checklists(&raised);
+    let is_none_asked = !asked.iter().any(|point| matches!(point.part, Assessed::Level(_)));
+    let expected = checklists(&expected);
+    let asked = checklists(&asked);
     let others = checklists(&others);
     view! {
-        <h3>"What you were asked about"</h3>
-        {raised}
+        <div class="mock-expected">
+            <h3>"What to cover without being asked"</h3>
+            {expected}
+        </div>
+        <div class="mock-asked" hidden=is_none_asked>
+            <h3>"What you were asked about"</h3>
+            {asked}
+        </div>
         <div class="mock-unasked" hidden=is_all_raised>
-            <h3>"What you weren’t asked about"</h3>
+            <h3>"What didn’t come up"</h3>
             <p>"These don’t count against you. Check any that you brought up yourself."</p>
             {others}
         </div>
@@ -200,6 +212,7 @@ fn points(mock: Mock) -> Vec<Point> {
         points.into_iter().map(move |point| Point {
             id: point.mark(),
             was_raised: point.was_raised(asked),
+            has_question: point.raised_by.is_some(),
             part: Assessed::Level(level as usize),
             text: point.text,
             section: Some(point.section),
@@ -211,6 +224,7 @@ fn points(mock: Mock) -> Vec<Point> {
         text: script.prompt,
         section: None,
         was_raised: true,
+        has_question: true,
     });
 
     levels.chain(exchanges).collect()
