@@ -103,6 +103,11 @@ fn the_debrief_reflects_what_was_asked_and_typed() {
         session.wait_for_text(".mock-expected", "301 and 302").await;
         session.wait_for_text(".mock-asked", "length of a code").await;
         session.wait_for_text(".mock-unasked", "a primary is down").await;
+
+        session.wait_for_text(".mock-questions .written", "How many clicks?").await;
+        session.wait_for_text(".mock-improve", "Check off your clarifying questions").await;
+        session.click(".mock-questions input").await;
+        session.wait_for_text(".mock-improve li", "Ask: Can users choose").await;
     });
 }
 

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 
 use super::phase::Phase;
 use super::whiteboard::{Whiteboard, editor_design_link, latest_drawing};
-use super::{Mock, estimates, follow_ups, inline, setup_url, timer};
+use super::{Mock, estimates, follow_ups, inline, session, setup_url, timer};
 use crate::design::worked_design_url;
 use crate::markup::HtmlBlock;
 use crate::question_drill::format_duration;
@@ -81,6 +81,7 @@ pub fn view(mock: Mock) -> AnyView {
                     "Skip to the rubric"
                 </button>
             </p>
+            {your_questions(mock)}
             {phases}
             <section class="card">
                 <h2>"Why the design looks like this"</h2>
@@ -113,6 +114,19 @@ pub fn view(mock: Mock) -> AnyView {
 fn jump_to(id: &str) {
     browser::scroll_to_id(id);
     browser::focus_selector(&format!("#{id}"));
+}
+
+/// Renders the reader's clarifying questions, and the script's for them to check off.
+fn your_questions(mock: Mock) -> AnyView {
+    view! {
+        <section class="card mock-questions">
+            <h2>"Your clarifying questions"</h2>
+            {yours(mock, Field::Questions)}
+            <h3>"Check the ones that you asked"</h3>
+            {session::fact_checklist(mock)}
+        </section>
+    }
+    .into_any()
 }
 
 /// Renders the reader's work in each of the main phases beside the worked design's.
@@ -334,12 +348,7 @@ fn improvements(mock: Mock) -> AnyView {
         is_assessed().then(|| missed.get().into_iter().map(item).collect_view())
     };
 
-    let facts = mock.content.read_value().script.clarifications.clone();
-    let unasked = facts.iter().filter(|fact| !mock.has(Field::Asked, &fact.id)).map(|fact| {
-        let FollowUp { prompt, answer } = &fact.exchange;
-        view! { <li>"Ask: "{inline(prompt)}" "<span class="muted">{inline(answer)}</span></li> }
-    });
-    let unasked = unasked.collect_view();
+    let unasked = move || unasked_items(mock);
 
     view! {
         <section class="card mock-improve">
@@ -350,6 +359,22 @@ fn improvements(mock: Mock) -> AnyView {
         </section>
     }
     .into_any()
+}
+
+/// Renders the clarifying questions that the reader didn't ask.
+fn unasked_items(mock: Mock) -> AnyView {
+    // Only the reader can say which of the script's questions match the ones that they typed.
+    if mock.is_blank(Field::Asked) && !mock.is_blank(Field::Questions) {
+        let advice = "Check off your clarifying questions at the top, to see which you missed.";
+        return view! { <li>{advice}</li> }.into_any();
+    }
+
+    let facts = mock.content.read_value().script.clarifications.clone();
+    let unasked = facts.iter().filter(|fact| !mock.has(Field::Asked, &fact.id)).map(|fact| {
+        let FollowUp { prompt, answer } = &fact.exchange;
+        view! { <li>"Ask: "{inline(prompt)}" "<span class="muted">{inline(answer)}</span></li> }
+    });
+    unasked.collect_view().into_any()
 }
 
 /// Renders a point that the reader didn't cover, with a link to where it's explained.

@@ -296,8 +296,21 @@ fn clarifications(mock: Mock) -> AnyView {
     view.into_any()
 }
 
-/// Renders the interviewer's facts, each with a box to check if the reader asked for it.
+/// Renders the interviewer's response to the reader's questions.
 fn facts(mock: Mock) -> AnyView {
+    view! {
+        <div class="mock-questions">
+            <p class="interviewer" tabindex="-1">
+                "Here’s what I can tell you. Check the questions that you asked."
+            </p>
+            {fact_checklist(mock)}
+        </div>
+    }
+    .into_any()
+}
+
+/// Renders the interviewer's facts, each with a box to check if the reader asked for it.
+pub fn fact_checklist(mock: Mock) -> AnyView {
     let all = mock.content.read_value().script.clarifications.clone();
     let items = all.into_iter().map(|ScriptQuestion { id, exchange: fact }| {
         let id = StoredValue::new(id);
@@ -312,15 +325,7 @@ fn facts(mock: Mock) -> AnyView {
     });
     let items = items.collect_view();
 
-    view! {
-        <div class="mock-questions">
-            <p class="interviewer" tabindex="-1">
-                "Here’s what I can tell you. Check the questions that you asked."
-            </p>
-            <ul>{items}</ul>
-        </div>
-    }
-    .into_any()
+    view! { <ul>{items}</ul> }.into_any()
 }
 
 /// Renders what the reader has learned and written before a phase.
