@@ -93,7 +93,10 @@ fn the_debrief_reflects_what_was_asked_and_typed() {
         session.set(".mock textarea", "How many clicks?").await;
         next(&session, "Requirements").await;
         skip_to(&session, "Estimates").await;
-        skip_to(&session, "API and data").await;
+        session.set("#estimate-0 select", Measure::Rate.units()[0].id).await;
+        session.set("#estimate-0 input", "240").await;
+        next(&session, "API and data").await;
+        session.wait_for_text(".mock-notes", "close enough").await;
         for phase in ["Design", "A new requirement", "Follow-ups"] {
             skip_to(&session, phase).await;
         }
@@ -103,6 +106,7 @@ fn the_debrief_reflects_what_was_asked_and_typed() {
         session.wait_for_text(".mock-expected", "301 and 302").await;
         session.wait_for_text(".mock-asked", "length of a code").await;
         session.wait_for_text(".mock-unasked", "a primary is down").await;
+        session.wait_for_text(".mock-compare .mock-notes", "close enough").await;
 
         session.wait_for_text(".mock-questions .written", "How many clicks?").await;
         session.wait_for_text(".mock-improve", "Check off your clarifying questions").await;

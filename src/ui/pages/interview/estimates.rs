@@ -139,7 +139,7 @@ fn response(estimate: &Estimate, outcome: Result<Verdict, EstimateError>) -> Any
     }
 }
 
-/// Returns each question that the reader answered, with their number and its unit.
+/// Returns each question that the reader answered, with their number, its unit, and a verdict.
 pub fn answers(mock: Mock) -> Vec<(AnyView, String)> {
     let answer = |estimate: &Estimate| {
         let amount = Some(amount(mock, estimate)).filter(|text| !text.trim().is_empty())?;
@@ -148,7 +148,8 @@ pub fn answers(mock: Mock) -> Vec<(AnyView, String)> {
         let remark = match judge(mock, estimate) {
             Ok(Verdict::TooHigh) => " (more than 10 times too high)",
             Ok(Verdict::TooLow) => " (more than 10 times too low)",
-            Ok(Verdict::Sensible) | Err(_) => "",
+            Ok(Verdict::Sensible) => " (close enough to design with)",
+            Err(_) => " (couldn’t be checked)",
         };
         Some((inline(&estimate.prompt), format!("{amount}{unit}{remark}")))
     };
