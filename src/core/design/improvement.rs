@@ -287,7 +287,8 @@ fn cache_hits(old: &Design, after: &Grade) -> Option<String> {
     let ratios: Vec<_> = caches.filter(has_grown).filter_map(hit_ratio).collect();
     let benefit =
         "A read that hits a cache never reaches the database, and frees its worker sooner.";
-    (!ratios.is_empty()).then(|| format!("{benefit} In this run, {}.", text::list(&ratios, "and")))
+    (!ratios.is_empty())
+        .then(|| format!("{benefit} Over the whole run, {}.", text::list(&ratios, "and")))
 }
 
 /// Says how much less busy the bottleneck is now, if the failure was an overload.
@@ -303,7 +304,8 @@ fn load_reduction(evidence: &Evidence, before: &Grade, after: &Grade) -> Option<
 
     let at = text::time(at);
     let clause = format!(
-        "at {at}, the busiest instance of {subject} was {was:.0}% busy, and now it’s {now:.0}% busy"
+        "at {at}, the busiest instance of {subject} was {was:.0}% busy before your change, \
+         and {now:.0}% busy at the same moment after it"
     );
     (now < was).then(|| sentence(&clause))
 }

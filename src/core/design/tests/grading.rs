@@ -204,6 +204,7 @@ fn a_new_cache_is_credited_with_its_hits_when_a_service_was_the_bottleneck() {
 
     let reasons = Improvement::between(&failed, &passed).unwrap().reasons.join(" ");
     assert!(reasons.contains("% of the reads from the cache were hits"), "{reasons}");
+    assert!(reasons.contains("Over the whole run"), "{reasons}");
 }
 
 #[test]

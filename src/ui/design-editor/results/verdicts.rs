@@ -78,6 +78,7 @@ fn improvement(results: Results) -> Option<Shape> {
         <div class="improvement">
             <h3>"Why it works now"</h3>
             {paragraphs(&reasons.join(" "))}
+            <p class="muted">"The diagram’s numbers cover only the period stated under it."</p>
             <h3>"What you changed"</h3>
             {bullets(changes)}
         </div>
