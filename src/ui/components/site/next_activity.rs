@@ -78,7 +78,11 @@ fn read_attribute() -> Option<NextActivity> {
 pub fn NextLink(
     /// Where it leads for a reader without a plan or a course.
     fallback: NextActivity,
+    /// Whether it's a plain link, because another action on the page comes first.
+    #[prop(optional)]
+    is_secondary: bool,
 ) -> impl IntoView {
+    let class = if is_secondary { "next-aside" } else { "button primary" };
     let published = published();
     let next = Memo::new(move |_| published.get().unwrap_or_else(|| fallback.clone()));
     let stop = move || {
@@ -89,7 +93,7 @@ pub fn NextLink(
     view! {
         <div class="next-activity">
             {stop}
-            <a class="button primary" href=move || next.read().url.clone()>
+            <a class=class href=move || next.read().url.clone()>
                 <span>{move || next.read().label.clone()}</span>
                 " "
                 <strong>{move || next.read().title.clone()}</strong>

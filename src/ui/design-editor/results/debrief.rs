@@ -121,7 +121,7 @@ fn takeaways(results: Results, challenge: &DesignChallenge) -> Shape {
     let next_stage = results.next_stage_button();
     let is_last_stage = next_stage.is_none();
     let next_link = move |is_offered: bool| {
-        live(move || (is_offered && results.is_passing()).then(super::next_link))
+        live(move || (is_offered && results.is_passing()).then(|| super::next_link(!is_last_stage)))
     };
 
     let debrief = html! {
@@ -144,8 +144,8 @@ fn takeaways(results: Results, challenge: &DesignChallenge) -> Shape {
 
     html! {
         <section>
-            {next_link(results.has_next_task.get())}
             {next_stage}
+            {next_link(results.has_next_task.get())}
             <details><summary>"Full debrief (spoils later stages)"</summary>{debrief}</details>
         </section>
     }

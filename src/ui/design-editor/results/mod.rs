@@ -205,7 +205,7 @@ impl Results {
     fn next_stage_button(self) -> Option<AnyView> {
         let next = self.stage.get() + 1;
         (next < self.stage_count()).then(|| {
-            self.onward_button("next-stage", "Next stage", move || {
+            widgets::primary_button("next-stage", "Next stage", move || {
                 self.editor.stage.set(next);
                 self.go_to(Tab::Brief, ".brief h2");
             })
@@ -233,7 +233,7 @@ fn payload(experiment: &Experiment, stage: usize) -> Option<String> {
 }
 
 /// Renders the link that leaves the challenge for the next activity.
-fn next_link() -> AnyView {
+fn next_link(is_secondary: bool) -> AnyView {
     let fallback = NextActivity::new("Next", "Choose another design", "design/");
-    view! { <NextLink fallback /> }.into_any()
+    view! { <NextLink fallback is_secondary /> }.into_any()
 }

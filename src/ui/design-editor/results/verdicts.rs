@@ -47,6 +47,7 @@ pub fn view(results: Results, timeline: Timeline) -> AnyView {
 /// Renders the card for a passed stage, with what to do next.
 fn success(results: Results) -> Shape {
     let next = results.next_stage_button();
+    let next_task = results.has_next_task.get().then(|| super::next_link(next.is_some()));
     let open = move || results.go_to(Tab::Debrief, super::debrief::HEADING);
     let (title, compare) = match next {
         Some(_) => (
@@ -62,8 +63,8 @@ fn success(results: Results) -> Shape {
     html! {
         <div class="result-card stage-passed">
             <h2>{title}</h2>
-            {results.has_next_task.get().then(super::next_link)}
             <div class="result-actions">{next}{compare}</div>
+            {next_task}
             {improvement(results)}
         </div>
     }
