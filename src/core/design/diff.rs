@@ -7,7 +7,7 @@ use std::{
     fmt,
 };
 
-use hb_service_sim::Design;
+use hb_service_sim::{Cache, Design};
 use serde_json::Value;
 
 use crate::text::grouped;
@@ -30,6 +30,9 @@ const OMITTED: [&str; 15] = [
     "slowdown",
     "warmup",
 ];
+
+/// The steps that a cache passes on to its origin.
+const DATA_STEPS: [&str; 4] = ["read", "write", "conditional-write", "increment"];
 
 /// Each setting that has a value, by name.
 type Settings = BTreeMap<String, Description>;
@@ -95,8 +98,10 @@ fn changed_settings(component: &str, before: &Settings, after: &Settings) -> Vec
 
 /// Returns each component's settings, under a name such as “the seats database.”
 fn components(design: &Design) -> BTreeMap<String, Settings> {
+    let caches = &design.caches;
     // Only a map whose keys aren't strings fails to serialize, and a design has none.
-    let design = serde_json::to_value(design).unwrap_or_default();
+    let mut design = serde_json::to_value(design).unwrap_or_default();
+    name_origins(&mut design, caches);
 
     let mut components = BTreeMap::new();
     for kind in ["client", "service", "cache", "database", "broker"] {
@@ -106,6 +111,38 @@ fn components(design: &Design) -> BTreeMap<String, Settings> {
         }
     }
     components
+}
+
+/// Names the origin in each step that uses a cache, because “write to cache” suggests that the
+/// data goes no further.
+fn name_origins(value: &mut Value, caches: &[Cache]) {
+    match value {
+        Value::Array(items) => {
+            for item in items {
+                name_origins(item, caches);
+            }
+        }
+        Value::Object(fields) => {
+            for (name, field) in fields {
+                if DATA_STEPS.contains(&name.as_str()) {
+                    name_origin(field, caches);
+                } else {
+                    name_origins(field, caches);
+                }
+            }
+        }
+        _ => {}
+    }
+}
+
+/// Changes a callee such as “cache” to “links through cache.”
+fn name_origin(call: &mut Value, caches: &[Cache]) {
+    let callee = if call.is_object() { call.get_mut("to") } else { Some(call) };
+    let Some(Value::String(callee)) = callee else { return };
+
+    if let Some(cache) = caches.iter().find(|cache| cache.name == *callee) {
+        *callee = format!("{} through {}", cache.origin.to, cache.name);
+    }
 }
 
 /// Returns a component's own settings, and one more for each of its endpoints and tables.
@@ -211,6 +248,25 @@ fn parenthesized(settings: &Settings) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_step_that_uses_a_cache_names_its_origin() {
+        let [before, after]: [Design; 2] = [
+            "services = [{ name = 'api', steps = [{ write = 'db' }] }]",
+            "caches = [{ name = 'cache', origin = 'db' }]
+            services = [{ name = 'api', steps = [
+                { read = { to = 'cache', timeout = '1s' } },
+                { write = 'cache' },
+            ] }]",
+        ]
+        .map(|text| toml::from_str(text).unwrap());
+
+        assert_eq!(
+            edits(&before, &after)[0],
+            "In the api service, the steps are: read from db through cache (timeout 1s), \
+             then write to db through cache."
+        );
+    }
 
     #[test]
     fn lists_additions_changes_and_removals() {
