@@ -197,3 +197,16 @@ fn raft_shows_a_successful_write_within_six_actions() {
         scene::wait_for_text(&session, "x = 2 saved").await;
     });
 }
+
+#[test]
+fn the_scroll_cue_stays_clear_of_the_controls() {
+    browser().run_test(|session| async move {
+        session.set_viewport(375, 553).await;
+        open_step(&session, 1).await;
+
+        let is_clear = "(lesson => parseFloat(getComputedStyle(lesson, '::after').width) \
+            <= parseFloat(getComputedStyle(lesson).paddingRight))\
+            (document.querySelector('.lesson'))";
+        session.expect("the cue fits in the gutter", is_clear).await;
+    });
+}
