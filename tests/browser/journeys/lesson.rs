@@ -210,3 +210,18 @@ fn the_scroll_cue_stays_clear_of_the_controls() {
         session.expect("the cue fits in the gutter", is_clear).await;
     });
 }
+
+#[test]
+fn a_wrong_answer_leaves_the_right_one_in_sight() {
+    browser().run_test(|session| async move {
+        session.set_viewport(375, 553).await;
+        session.open("/lesson/clock-skew/#step=2").await;
+        wait_for_step(&session, 2).await;
+        session.click(".lesson-answers button").await;
+        session.wait_for_text(PASSAGE, "Not quite.").await;
+
+        let is_in_sight = "(box => box.y + box.height / 2 + scrollY < innerHeight)\
+            (document.querySelector('.lesson-answers [data-tone=right]').getBoundingClientRect())";
+        session.expect("the right answer is on the screen", is_in_sight).await;
+    });
+}
