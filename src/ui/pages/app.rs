@@ -25,7 +25,7 @@ use hb_components::dom::{lazy_layout, scrollable};
 use hb_components::hydrate::hydration_boundary::HydrationBoundary;
 use hb_components::site::backup;
 use hb_components::site::lab_loader::LabsBundle;
-use hb_components::site::navigation::Navigation;
+use hb_components::site::navigation::{Navigation, sync_router_with_history};
 use hb_components::site::storage_notice::StorageNotice;
 
 /// The ID of the element that contains the app.
@@ -68,6 +68,7 @@ pub fn App(
     view! {
         <Router base=router_base>
             {lazy_layout::follow_anchors(use_location().hash)} {study::offer_next_task()}
+            {sync_router_with_history()}
             <HydrationBoundary>
                 <Header base />
                 <StorageNotice />

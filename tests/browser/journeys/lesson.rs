@@ -225,3 +225,21 @@ fn a_wrong_answer_leaves_the_right_one_in_sight() {
         session.expect("the right answer is on the screen", is_in_sight).await;
     });
 }
+
+#[test]
+fn leaving_a_lesson_again_after_back_changes_the_url() {
+    browser().run_test(|session| async move {
+        session.open("/labs/").await;
+        session.click(".lab-index h3 a[href='lesson/quorum/']").await;
+        session.click(ADVANCE).await;
+        wait_for_step(&session, 2).await;
+
+        for _ in 0..2 {
+            session.click(".lab-back").await;
+            session.find(".lab-index").await;
+            session.wait_until("the URL changes", "location.pathname.endsWith('/labs/')").await;
+            session.back().await;
+            wait_for_step(&session, 2).await;
+        }
+    });
+}

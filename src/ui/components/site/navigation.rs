@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use leptos::prelude::*;
+use leptos_router::location::{BrowserUrl, LocationChange, LocationProvider, State};
 
 use crate::dom::{browser, lazy_layout};
 
@@ -158,6 +159,24 @@ pub fn notify_when_ready(ready: impl Fn() -> Option<String> + Send + Sync + 'sta
         // Otherwise, going back before this page is ready would look like a move within the last
         // one.
         None => navigation.path.set_value(None),
+    });
+}
+
+/// Tells the router which history entry Back or Forward has reached. Call it inside the router.
+///
+/// `leptos_router` 0.8 keeps its own stack of URLs, and doesn't update the address bar for a link
+/// to the top one. That stack goes stale after Forward, or after Back to a fragment that the router
+/// didn't set, such as a lesson's step.
+pub fn sync_router_with_history() {
+    // This context exists only in the browser.
+    let Some(router) = use_context::<BrowserUrl>() else { return };
+
+    // The router scrolls to the URL's anchor. Listening now, and not in an effect, puts that before
+    // `Navigation` restores the scroll position.
+    browser::on_window(leptos::ev::popstate, move |_| {
+        let Ok(value) = window().location().href() else { return };
+        let state = State::new(window().history().and_then(|history| history.state()).ok());
+        router.complete_navigation(&LocationChange { value, replace: true, scroll: false, state });
     });
 }
 
