@@ -243,3 +243,21 @@ fn leaving_a_lesson_again_after_back_changes_the_url() {
         }
     });
 }
+
+#[test]
+fn an_answer_survives_back_and_reload() {
+    browser().run_test(|session| async move {
+        session.open("/lesson/clock-skew/#step=2").await;
+        wait_for_step(&session, 2).await;
+        session.click(".lesson-answers button").await;
+        session.wait_for_text(PASSAGE, "Not quite.").await;
+
+        session.click(".lab-back").await;
+        session.find(".lab-index").await;
+        session.back().await;
+        session.wait_for_text(PASSAGE, "Not quite.").await;
+
+        session.reload().await;
+        session.wait_for_text(PASSAGE, "Not quite.").await;
+    });
+}

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use super::progress::{Passage, Progress};
 use super::{Place, STEP_PREFIX, handle_presenter_key, move_presentation, player};
 use crate::controls::parameters::MainControls;
-use crate::dom::{browser, menus, remote};
+use crate::dom::{browser, menus, remote, storage};
 use crate::draw::shape::html;
 use crate::hydrate::control_group::ControlGroup;
 use crate::hydrate::hydration_boundary::HydrationBoundary;
@@ -13,7 +13,7 @@ use crate::layout::figure;
 use crate::layout::shell::ExtraControls;
 use crate::layout::title::BackLink;
 use crate::player::announcer::Announcer;
-use crate::player::experiment::Experiment;
+use crate::player::experiment::{Experiment, entry_key};
 use crate::player::playback::Playback;
 use crate::player::playback_driver;
 use crate::site::full_screen::FullScreenButton;
@@ -54,6 +54,9 @@ pub(super) fn step(
         playback.follow_controls(move || span.clone());
     }
     let key = format!("lesson {} {index}", place.script.slug);
+    if let Some(prediction) = &step.predict {
+        keep_answer(answer, prediction.options.len(), key.clone());
+    }
     Experiment::keep(playback, move || Some(key.clone()));
 
     let stored_place = StoredValue::new(place.clone());
@@ -128,6 +131,24 @@ pub(super) fn step(
         </section>
     }
     .into_any()
+}
+
+/// Keeps a step's answer through Back and a reload. It belongs to the browser's history entry, so
+/// a new visit to the lesson asks again.
+fn keep_answer(answer: RwSignal<Option<usize>>, option_count: usize, step_key: String) {
+    Effect::new(move |_| {
+        let Some(entry) = entry_key() else { return };
+        let key = format!("{entry} {step_key} answer");
+
+        let saved = storage::read_session(&key).and_then(|text| text.parse::<usize>().ok());
+        if answer.get_untracked().is_none() && saved.is_some_and(|index| index < option_count) {
+            answer.set(saved);
+        }
+
+        if let Some(index) = answer.get() {
+            storage::write_session(&key, &index.to_string());
+        }
+    });
 }
 
 /// Renders the lesson's title, and the link that opens the same run in the workbench.
