@@ -261,3 +261,19 @@ fn an_answer_survives_back_and_reload() {
         session.wait_for_text(PASSAGE, "Not quite.").await;
     });
 }
+
+#[test]
+fn a_pause_offers_to_continue() {
+    browser().run_test(|session| async move {
+        session.open("/lesson/clock-skew/#step=2").await;
+        wait_for_step(&session, 2).await;
+        session.click(".lesson-answers button").await;
+        session.wait_for_text(PASSAGE, "Not quite.").await;
+
+        session.click(PLAY).await;
+        session.wait_for_text(PLAY, "Continue").await;
+        session.click(PLAY).await;
+        session.wait_for_text(PASSAGE, "it still loses").await;
+        session.wait_for_text(PLAY, "Replay").await;
+    });
+}

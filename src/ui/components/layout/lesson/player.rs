@@ -33,6 +33,8 @@ pub(super) fn view(step: &Step, playback: Playback, progress: Progress) -> Optio
         }
     };
 
+    let label =
+        move || if progress.is_paused_midway() { "Continue" } else { play_label(playback, end) };
     let player = view! {
         <button
             type="button"
@@ -40,7 +42,7 @@ pub(super) fn view(step: &Step, playback: Playback, progress: Progress) -> Optio
             class:lab-primary=move || progress.has_more_to_watch()
             on:click=toggle
         >
-            {move || play_label(playback, end)}
+            {label}
         </button>
         {has_timeline.then(|| view! { <Scrubber playback span /> })}
     };

@@ -110,6 +110,11 @@ impl Progress {
             && self.reached.get() < self.stops.read_value().len()
     }
 
+    /// Returns whether playback has stopped between the step's first pause and its last.
+    pub fn is_paused_midway(self) -> bool {
+        !self.playback.playing.get() && self.reached.get() > 0 && self.has_more_to_watch()
+    }
+
     /// Returns whether the step has a goal that the reader hasn't met.
     pub fn has_open_goal(self) -> bool {
         self.step.read_value().goal.is_some() && self.passage() != Passage::Solved
