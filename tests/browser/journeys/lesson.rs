@@ -277,3 +277,18 @@ fn a_pause_offers_to_continue() {
         session.wait_for_text(PLAY, "Replay").await;
     });
 }
+
+#[test]
+fn answering_scrolls_to_a_right_answer_below_the_screen() {
+    browser().run_test(|session| async move {
+        session.set_viewport(375, 553).await;
+        open_step(&session, 2).await;
+        session.execute("document.querySelector('.lesson-answers button').click()").await;
+        session.wait_for_text(PASSAGE, "Not quite.").await;
+
+        let are_in_sight = "['.lesson-passages', '.lesson-answers [data-tone=right]']\
+            .map(selector => document.querySelector(selector).getBoundingClientRect())\
+            .every(box => box.top >= -1 && box.bottom <= innerHeight + 1)";
+        session.wait_until("the explanation and the answer are in sight", are_in_sight).await;
+    });
+}

@@ -384,6 +384,7 @@ fn answer_button(index: usize, answer: &Answer, progress: Progress) -> AnyView {
     let choose = move |_| {
         progress.restart();
         progress.answer.set(Some(index));
+        request_animation_frame(reveal_right_answer);
     };
 
     view! {
@@ -392,6 +393,20 @@ fn answer_button(index: usize, answer: &Answer, progress: Progress) -> AnyView {
         </button>
     }
     .into_any()
+}
+
+/// Scrolls down to the right answer, but never past the explanation.
+fn reveal_right_answer() {
+    let find = |selector: &str| document().query_selector(selector).ok().flatten();
+    let Some(answer) = find(".lesson-answers > [data-tone=right]") else { return };
+    let Some(explanation) = find(".lesson-passages") else { return };
+    let Some(root) = document().document_element() else { return };
+
+    let overflow = answer.get_bounding_client_rect().bottom() - f64::from(root.client_height());
+    let distance = overflow.min(explanation.get_bounding_client_rect().top());
+    if distance > 0.0 {
+        window().scroll_by_with_x_and_y(0.0, distance);
+    }
 }
 
 /// Renders the Back, Present, and Next buttons. Next stands out once the step is complete.
