@@ -6,7 +6,7 @@ use std::{fs, io};
 
 use anyhow::{Context as _, Result};
 use hb_book::html;
-use hb_components::site::lab_loader::{FIGURE_ATTR, LAB_ATTR, TASKS_ATTR};
+use hb_components::site::lab_loader::{LAB_ATTR, TASKS_ATTR};
 use hb_lab_runtime::render::editor_views;
 use hb_pages::study::StudyRoute;
 use serde_json::json;
@@ -65,21 +65,18 @@ pub(crate) fn page_files<'a>(path: &str, chunks: &'a ChunkFiles) -> BTreeSet<&'a
     routes.filter_map(|route| chunks.get(route.segment())).flatten().map(String::as_str).collect()
 }
 
-/// Returns the files of the editors that a page's workbench or figures can show. A page loads them
-/// on demand, so they must be listed to be saved with it.
+/// Returns the files of the editors that a page's workbench can show. It loads one only when its
+/// view opens, so they must be listed to be saved with the page. A figure loads its editor along
+/// with its lab, which saves both.
 pub(crate) fn editor_files<'a>(page: &str, chunks: &'a ChunkFiles) -> BTreeSet<&'a str> {
     let mut files = BTreeSet::new();
-    for kind in [TASKS_ATTR, FIGURE_ATTR] {
-        for lab in BTreeSet::from_iter(html::attributes(page, &format!("[{kind}]"), LAB_ATTR)) {
-            let selector = format!("[{kind}][{LAB_ATTR}='{lab}'] [data-view]");
-            let views = html::attributes(page, &selector, "data-view");
+    for lab in html::attributes(page, &format!("[{TASKS_ATTR}]"), LAB_ATTR) {
+        let selector = format!("[{TASKS_ATTR}][{LAB_ATTR}='{lab}'] [data-view]");
+        let views = html::attributes(page, &selector, "data-view");
 
-            let editors = editor_views(&lab).into_iter();
-            let used = editors.filter(|(id, _)| views.iter().any(|view| view == id));
-            files.extend(
-                used.filter_map(|(_, name)| chunks.get(&name)).flatten().map(String::as_str),
-            );
-        }
+        let editors = editor_views(&lab).into_iter();
+        let used = editors.filter(|(id, _)| views.iter().any(|view| view == id));
+        files.extend(used.filter_map(|(_, name)| chunks.get(&name)).flatten().map(String::as_str));
     }
     files
 }
@@ -113,6 +110,8 @@ fn manifest(dir: &Path) -> io::Result<BTreeMap<String, (String, usize)>> {
 
 #[cfg(test)]
 mod tests {
+    use hb_components::site::lab_loader::FIGURE_ATTR;
+
     use super::*;
 
     /// Returns the manifest of a site whose files all contain `about`.
@@ -147,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn saves_the_editors_of_workbenches_and_figures_but_not_lessons() {
+    fn saves_the_editors_of_workbenches_but_not_figures_or_lessons() {
         let chunks = ChunkFiles::from([("key-counts".into(), vec!["own".into(), "shared".into()])]);
         let files = |kind: &str, view: &str| {
             let page = format!("<div {kind} data-lab=hash-ring><p data-view={view}></p></div>");
@@ -155,8 +154,8 @@ mod tests {
         };
 
         assert_eq!(files(TASKS_ATTR, "schemes"), ["own", "shared"]);
-        assert_eq!(files(FIGURE_ATTR, "loads"), ["own", "shared"]);
-        assert_eq!(files(FIGURE_ATTR, "scene"), [""; 0]);
+        assert_eq!(files(TASKS_ATTR, "scene"), [""; 0]);
+        assert_eq!(files(FIGURE_ATTR, "loads"), [""; 0]);
         assert_eq!(files("data-lesson", "loads"), [""; 0]);
     }
 
