@@ -1,6 +1,8 @@
 //! Tests for lazy loading. The shared labs bundle loads on the first scroll, and each lab loads
 //! when it nears the viewport.
 
+use std::collections::BTreeMap;
+
 use fantoccini::key::Key;
 use serde_json::json;
 
@@ -218,28 +220,41 @@ fn figures_work_after_returning_to_chapter() {
     });
 }
 
+/// Returns the shared chunks whose group in the labs bundle has any of `users`.
+async fn shared_chunks(session: &Session, users: &[&str]) -> Vec<String> {
+    let fetch_script = "fetch(document.querySelector('meta[name=labs]').content)
+        .then(response => response.text())";
+    let script = session.eval_string(fetch_script).await;
+
+    let entries = script
+        .lines()
+        .find_map(|line| line.strip_prefix("const groups = {")?.strip_suffix(",};"))
+        .expect("the script lists its groups");
+    let mut groups: BTreeMap<String, Vec<String>> =
+        serde_json::from_str(&format!("{{{entries}}}")).unwrap();
+
+    groups.retain(|_, members| members.iter().any(|member| users.contains(&member.as_str())));
+    groups.into_keys().collect()
+}
+
 #[test]
 fn fetches_only_current_lab() {
     browser().run_test(|session| async move {
         session.open("/lab/quorum/").await;
         session.wait_until("the lab is interactive", SINGLE_LAB_READY).await;
-        let files = "performance.getEntriesByType('resource').map(e => e.name.split('/').pop())
-            .filter(name => /^labs-.*wasm$/.test(name)).sort()";
-        let files = session.eval_strings(files).await;
+        let fetched = "performance.getEntriesByType('resource').map(e => e.name.split('/').pop())
+            .filter(name => /^labs-.*wasm$/.test(name))
+            .map(name => name.slice(0, name.lastIndexOf('-'))).sort()";
+        let fetched = session.eval_strings(fetched).await;
 
-        // The workbench is in three of the groups that share a file.
-        let expected = [
-            "labs-",
-            "labs-quorum-",
-            "labs-shared",
-            "labs-shared",
-            "labs-shared",
-            "labs-workbench-",
-        ];
-        assert_eq!(files.len(), expected.len(), "{files:?}");
-        for (file, prefix) in files.iter().zip(expected) {
-            assert!(file.starts_with(prefix), "expected {prefix} in {files:?}");
-        }
+        let own = ["quorum", "workbench"];
+        let shared = shared_chunks(&session, &own).await;
+        let mut expected = vec!["labs".to_owned()];
+        expected.extend(own.map(|chunk| format!("labs-{chunk}")));
+        expected.extend(shared.iter().map(|chunk| format!("labs-{chunk}")));
+        expected.sort();
+
+        assert_eq!(fetched, expected);
     });
 }
 
