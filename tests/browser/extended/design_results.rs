@@ -115,7 +115,7 @@ fn sandbox_recovers_from_a_missing_worker_and_a_canceled_run() {
             .execute("(window.tag = document.querySelector('meta[name=worker]')).remove()")
             .await;
         session.click(RUN).await;
-        session.wait_for_text(HEADLINE, "couldn’t run").await;
+        session.wait_for_text(HEADLINE, "Couldn’t load the simulator").await;
         session.execute("document.head.append(tag)").await;
         session.click(RUN).await;
         session.find(".result-headline progress").await;
