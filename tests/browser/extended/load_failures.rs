@@ -13,6 +13,8 @@ use crate::support::session::{Session, browser};
 use crate::support::test_server::TestServer;
 
 const NOTICE: &str = ".load-failure";
+const HAS_EDITOR: &str =
+    "document.querySelector('code-editor')?.shadowRoot?.querySelector('.cm-content')";
 const WRITE_CODE: &str = "const editor = document.querySelector('code-editor');
     editor.value = '// mine';
     editor.dispatchEvent(new Event('input', { bubbles: true }));";
@@ -90,7 +92,7 @@ const PARTS: &[Part] = &[
         page: "/questions/",
         work: &[],
         request: &[Click(".bank summary")],
-        repeats_request: true,
+        repeats_request: false,
         result: &[Find(".bank .answer")],
     },
     Part {
@@ -172,13 +174,13 @@ const PARTS: &[Part] = &[
         work: &[],
         request: &[Go("code/echo/")],
         repeats_request: false,
-        result: &[Find("code-editor .cm-content")],
+        result: &[Until(HAS_EDITOR)],
     },
     Part {
         files: "/code-quickjs",
         name: "the tests",
         page: "/code/echo/",
-        work: &[Find("code-editor .cm-content"), Run(WRITE_CODE)],
+        work: &[Until(HAS_EDITOR), Run(WRITE_CODE)],
         request: &[Click("[data-command=run]:enabled")],
         repeats_request: true,
         result: &[Until(HAS_VERDICT), Until(HAS_CODE)],
@@ -188,7 +190,7 @@ const PARTS: &[Part] = &[
         files: "/worker-code-tests",
         name: "the tests",
         page: "/code/echo/",
-        work: &[Click("[data-command=solution]"), Find("code-editor .cm-content"), Run(WRITE_CODE)],
+        work: &[Click("[data-command=solution]"), Until(HAS_EDITOR), Run(WRITE_CODE)],
         request: &[Click("[data-command=run]:enabled")],
         repeats_request: true,
         result: &[Until(HAS_VERDICT), Until(HAS_CODE)],
