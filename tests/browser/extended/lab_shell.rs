@@ -325,11 +325,9 @@ fn any_action_can_be_removed() {
         let lines = "[...lab.querySelectorAll('.lab-applied-actions li')]";
         lab.wait_until("three actions are listed", &format!("{lines}.length === 3")).await;
 
-        lab.session
-            .execute(
-                "document.querySelector('.lab-applied-actions li [data-command=undo-one]').focus()",
-            )
-            .await;
+        let undo_first = ".lab-applied-actions li [data-command=undo-one]";
+        lab.session.reveal(undo_first).await;
+        lab.session.execute(&format!("document.querySelector('{undo_first}').focus()")).await;
         lab.session.press_key(Key::Enter).await;
         lab.wait_until(
             "the first action is removed",
