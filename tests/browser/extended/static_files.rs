@@ -1,8 +1,13 @@
 //! Tests for the static files that the server returns to any HTTP client.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
+use hb_components::layout::lesson::STEP_PREFIX;
+use hb_components::site::run_url::lesson_url;
 use hb_labs as labs;
+use hb_prerender::lessons;
+use hb_sim::lesson::Script;
 use hb_sim::link;
 
 use crate::support::lab::EDITOR_CHUNKS;
@@ -145,6 +150,21 @@ fn each_lab_is_in_exactly_one_chunk() {
     );
 }
 
+/// Returns why `number` isn't a step of the lesson at the URL `page`, or `None` if it is.
+fn step_error(page: &str, number: &str) -> Option<String> {
+    static SCRIPTS: LazyLock<Vec<Script>> =
+        LazyLock::new(|| lessons::parse(site::book()).expect("the lessons should be valid"));
+
+    let Some(script) = SCRIPTS.iter().find(|script| page.ends_with(&lesson_url(&script.slug)))
+    else {
+        return Some("the page isn't a lesson".to_owned());
+    };
+
+    let count = script.lesson.steps.len();
+    let has_step = number.parse::<usize>().is_ok_and(|number| (1..=count).contains(&number));
+    (!has_step).then(|| format!("the lesson's steps are 1 to {count}"))
+}
+
 /// Returns why the link is broken, or `None` if it resolves.
 fn link_error(files: &mut BTreeMap<String, site::Response>, url: &str) -> Option<String> {
     let (page, anchor) = url.split_once('#').unwrap_or((url, ""));
@@ -166,6 +186,9 @@ fn link_error(files: &mut BTreeMap<String, site::Response>, url: &str) -> Option
     if let Some(payload) = anchor.strip_prefix("with=").filter(|_| page.ends_with("/sandbox/")) {
         let design = hb_design::link::decode(payload.trim_end_matches("/end"), None);
         return design.err().map(|error| error.to_string());
+    }
+    if let Some(number) = anchor.strip_prefix(STEP_PREFIX) {
+        return step_error(page, number);
     }
     let has_anchor = anchor.is_empty() || file.body.contains(&format!("id=\"{anchor}\""));
     (!has_anchor).then(|| "the page has no such anchor".to_owned())
