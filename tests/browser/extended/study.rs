@@ -206,8 +206,11 @@ fn marks_read_sections_but_not_skipped_ones() {
     browser().with_script(FAST_CLOCK).run_test(|session| async move {
         let ids = section_ids();
         session.open(&site::chapter_path()).await;
-        scroll_to(&session, &format!("[id='{}']", ids[4])).await;
+
+        // Center the next heading, because time with a lab in the center isn't reading.
+        session.reveal(&format!("[id='{}']", ids[4])).await;
         wait_until_stored(&session, &format!("{}/{}", chapter_slug(), ids[3])).await;
+
         let entry = |id: &str| has_checkmark(&format!(".outline a[href$='#{id}']"));
         session.wait_until("the outline shows the checkmark", &entry(&ids[3])).await;
         session.expect("a skipped section has no checkmark", &format!("!{}", entry(&ids[1]))).await;
@@ -332,6 +335,7 @@ fn lab_opens_default_run_and_offers_last_run() {
             .eval_string("document.querySelector('#lab-clock-skew [data-parameter=delay]').value")
             .await;
 
+        session.reveal("[data-command=last-run]").await;
         lab.expect("no last run is offered yet", &format!("!{offered}")).await;
 
         lab.set("delay", "9").await;
@@ -339,6 +343,7 @@ fn lab_opens_default_run_and_offers_last_run() {
 
         session.goto("about:blank").await;
         let lab = Lab::open(session.clone()).await;
+        session.reveal("[data-command=last-run]").await;
         lab.wait_until("the last run is offered", offered).await;
         lab.expect("the last run is not loaded automatically", &format!("{delay} === '{first}'"))
             .await;
