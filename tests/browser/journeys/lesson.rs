@@ -229,6 +229,8 @@ fn a_wrong_answer_leaves_the_right_one_in_sight() {
 #[test]
 fn leaving_a_lesson_again_after_back_changes_the_url() {
     browser().run_test(|session| async move {
+        // Only a phone shows the link back to the labs.
+        session.set_viewport(390, 664).await;
         session.open("/labs/").await;
         session.click(".lab-index h3 a[href='lesson/quorum/']").await;
         session.click(ADVANCE).await;
@@ -247,6 +249,8 @@ fn leaving_a_lesson_again_after_back_changes_the_url() {
 #[test]
 fn an_answer_survives_back_and_reload() {
     browser().run_test(|session| async move {
+        // Only a phone shows the link back to the labs.
+        session.set_viewport(390, 664).await;
         session.open("/lesson/clock-skew/#step=2").await;
         wait_for_step(&session, 2).await;
         session.click(".lesson-answers button").await;
