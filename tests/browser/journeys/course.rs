@@ -49,6 +49,22 @@ fn a_leader_postpones_a_meeting_in_three_actions() {
 }
 
 #[test]
+fn grading_a_question_shows_what_to_do_next() {
+    browser().with_script(MOCK_CLIPBOARD).run_test(|session| async move {
+        session.set_viewport(390, 664).await;
+        session.open("/group/").await;
+        session.click("[data-command=start-course]").await;
+        session.click(".group-prepare [data-command=show]").await;
+        session.click(".group-prepare [data-command=hard]").await;
+        session.wait_for_text(".group-question summary", "partly correct").await;
+
+        let bounds = "document.querySelector('.group-next').getBoundingClientRect()";
+        let is_in_view = format!("{bounds}.top >= 0 && {bounds}.bottom <= innerHeight");
+        session.wait_until("the next step is in view", &is_in_view).await;
+    });
+}
+
+#[test]
 fn a_member_follows_the_link_of_a_course_that_the_leader_changed() {
     browser().with_script(MOCK_CLIPBOARD).run_test(|session| async move {
         let mut leader = Task::start_at(&session, "/group/", 1).await;

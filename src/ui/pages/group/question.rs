@@ -64,6 +64,10 @@ pub fn GroupQuestion(card: QuestionCard, minutes: u16) -> impl IntoView {
             if let Some(summary) = browser::query_all_in(&details, "summary").first() {
                 browser::focus(summary);
             }
+            // Collapsing a long answer would leave the list, and what to do next, above the window.
+            if let Some(list) = browser::closest(&details, ".card") {
+                list.scroll_into_view();
+            }
         }
     });
 
