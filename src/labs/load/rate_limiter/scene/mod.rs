@@ -127,7 +127,7 @@ fn gateways(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
     scene.add("gateways", Label::name("Gateways", layout.last_gateway()));
 
     let count = |allowance, owner: Point| {
-        let text = wording::count(moment, allowance);
+        let text = wording::gateway_count(moment, allowance);
         Pill::new(text, owner.offset(4.0, 0.0), count_tone(moment, allowance)).align(Align::Start)
     };
     for (index, allowance) in moment.allowances.iter().enumerate() {
@@ -142,7 +142,7 @@ fn gateways(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
 
     if let Some((store, allowance)) = layout.store.zip(moment.allowances.first()) {
         scene.add("store", Actor::new(Icon::Component(Kind::Database), store, LIMITER));
-        let text = format!("Shared: {}", wording::count(moment, allowance));
+        let text = format!("Shared: {}", wording::gateway_count(moment, allowance));
         let anchor = store.right_center().offset(6.0, 0.0);
         scene.add(
             "store/count",
@@ -163,7 +163,8 @@ fn gateway_results(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
     }
 
     if moment.verdict() == Verdict::OverLimit {
-        let pill = |anchor| Pill::new("✗ Too many", anchor, Tone::Red).filled();
+        let text = format!("✗ {} in 1 s", moment.peak.requests);
+        let pill = |anchor| Pill::new(&text, anchor, Tone::Red).filled();
         let centered = layout.api.below(31.0);
         let edge = Point::new(layout.canvas.bounds().right - 8.0, centered.y);
         scene.add_first_that_fits("api/status", [pill(centered), pill(edge).align(Align::End)]);

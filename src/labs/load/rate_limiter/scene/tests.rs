@@ -90,3 +90,13 @@ fn separate_leaky_buckets_release_more_than_the_limit() {
     let scene = draw(&history, history.end(), Canvas::Wide);
     assert!(scene.description().contains("because each gateway counts separately"));
 }
+
+#[test]
+fn an_expired_count_does_not_contradict_the_peak() {
+    let history = simulate("scenario=small-burst;gateways=2;counters=shared");
+    let text = |at, key| draw(&history, at, Canvas::Narrow).text_of(key).unwrap();
+
+    assert_eq!(text(Micros::ZERO, "store/count"), "Shared: 0 of 5 used");
+    assert_eq!(text(history.end(), "store/count"), "Shared: back to 0");
+    assert_eq!(text(history.end(), "api/status"), "✗ 10 in 1 s");
+}

@@ -23,6 +23,16 @@ pub(super) fn count(moment: &Moment<'_>, allowance: &Allowance) -> String {
     }
 }
 
+/// Like [`count`], but tells a count that has expired from one that was never used.
+pub(super) fn gateway_count(moment: &Moment<'_>, allowance: &Allowance) -> String {
+    let has_expired = allowance.used() == 0 && !allowance.allowed_at.is_empty();
+    match moment.algorithm {
+        _ if !has_expired => count(moment, allowance),
+        Algorithm::TokenBucket => "refilled".to_owned(),
+        _ => "back to 0".to_owned(),
+    }
+}
+
 /// Says what the fixed window that starts at `start` has counted, once it has begun.
 pub(super) fn window_count(moment: &Moment<'_>, start: Micros) -> Option<String> {
     let at = moment.snapshot.at;
