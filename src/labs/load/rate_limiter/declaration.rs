@@ -15,7 +15,7 @@ pub static LAB: Lab = Lab {
         params::ALGORITHM.id(),
         params::START.id(),
         params::BUCKET.id(),
-        params::COUNTING.id(),
+        params::GATEWAYS.id(),
     ],
     actions: &[],
     nodes: |_| offers::NODES,
@@ -55,8 +55,8 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("gateways", "Four gateways")
         .run("algorithm=sliding-log;traffic=steady;start=0ms;gateways=4")
         .prompt(
-            "Each gateway allows the full limit, so the client gets it four times over. Change the \
-             counters to bring it back to 20.",
+            "Each gateway allows the full limit, so the client gets it four times over. Select the \
+             gateways, and change how they count to bring it back to 20.",
         ),
     Scenario::new("split-limit", "Split limit, one connection")
         .run(

@@ -109,4 +109,14 @@ mod tests {
             hb_test_support::labels(&parse_run("gateways=5"), ActionTarget::Node(LIMITER_NODE));
         assert_eq!(labels, ["Remove a gateway", "Split the limit", "Share one count"]);
     }
+
+    #[test]
+    fn counting_is_offered_only_with_several_gateways() {
+        for (link, expected) in [("gateways=1", false), ("gateways=2", true)] {
+            let run = parse_run(link);
+            let is_in_menu = for_limiter(&run).iter().any(|offer| offer.id == COUNTING.id());
+            let is_key_parameter = run.lab.key_parameters.contains(&COUNTING.id());
+            assert_eq!(is_in_menu || is_key_parameter, expected, "{link}");
+        }
+    }
 }
