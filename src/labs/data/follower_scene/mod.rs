@@ -90,7 +90,7 @@ impl Painter<'_> {
     /// Says which moment is drawn, if it isn't the one on the clock.
     fn recap(&mut self) {
         if self.moment.is_recap {
-            let text = format!("Looking back to {}", self.moment.at.rounded());
+            let text = format!("As the page loaded ({})", self.moment.at.rounded());
             self.scene.add("recap", Label::note(text, self.layout.recap()).align(Align::Start));
         }
     }

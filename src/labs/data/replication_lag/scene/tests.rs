@@ -74,7 +74,7 @@ fn the_picture_follows_the_clock_unless_it_says_otherwise() {
     assert_eq!(scene.text_of("phone/post/2").unwrap(), "✗ missing");
     assert_eq!(scene.text_of("recap"), None);
 
-    assert_eq!(final_text("delay=50ms", "recap"), "Looking back to 950 ms");
+    assert_eq!(final_text("delay=50ms", "recap"), "As the page loaded (950 ms)");
 }
 
 #[test]

@@ -65,7 +65,7 @@ fn the_overview_judges_each_page() {
 #[test]
 fn the_picture_follows_the_clock_unless_it_says_otherwise() {
     assert_eq!(text("strategy=none;at=100ms", "follower-b/post/0"), "Hello!");
-    assert!(text("strategy=none", "recap").starts_with("Looking back to 5"));
+    assert!(text("strategy=none", "recap").starts_with("As the page loaded (5"));
 }
 
 #[test]
