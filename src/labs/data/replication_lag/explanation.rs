@@ -24,7 +24,7 @@ impl Outcome {
             Self::Blocked { has_deadline } => explain_blocked(has_deadline),
             Self::Saved(ack) => {
                 Explanation::new(describe_ack(ack)).with_callout(match ack.reason {
-                    AckReason::Alone => "“Saved” doesn’t wait for the followers.",
+                    AckReason::Alone => "“Saved” doesn’t wait for a follower.",
                     AckReason::Confirmed(..) => "One follower has confirmed, so it’s saved.",
                     AckReason::TimedOut => GAVE_UP,
                 })

@@ -16,16 +16,18 @@ const LATE_RELOAD: Micros = Micros::from_millis(800);
 
 /// Returns the offers for a selection.
 pub fn for_selection(run: &Run, selection: ActionTarget) -> Vec<Offer> {
-    let partition = toggle(run, PARTITION, "Cut off the followers", "Keep the followers connected");
-    let crash = change(run, NEXT_EVENT, NextEvent::Crash, "Crash the leader after “saved”");
-    let survive = change(run, NEXT_EVENT, NextEvent::Reload, "Keep the leader running");
+    let partition = toggle(run, PARTITION, "Cut off replication", "Restore replication");
+
+    // Ana writes orders instead of comments in a run with a failure, so the labels say so.
+    let crash = change(run, NEXT_EVENT, NextEvent::Crash, "Place orders, then crash the leader");
+    let survive = change(run, NEXT_EVENT, NextEvent::Reload, "Post comments, with no failure");
 
     let offers = match selection {
         ActionTarget::World => vec![survive.or(crash), partition],
         ActionTarget::Node(LEADER) => vec![
             crash,
-            change(run, NEXT_EVENT, NextEvent::Restart, "Restart it after “saved”"),
-            change(run, NEXT_EVENT, NextEvent::PowerOutage, "Cut all power after “saved”"),
+            change(run, NEXT_EVENT, NextEvent::Restart, "Place orders, then restart it"),
+            change(run, NEXT_EVENT, NextEvent::PowerOutage, "Place orders, then cut all power"),
             survive,
             toggle(run, FALLBACK, "Turn on the 10 s fallback", "Turn off the 10 s fallback"),
             reload_from(run, Server::Leader, "Reload from here"),
@@ -47,7 +49,7 @@ pub fn for_selection(run: &Run, selection: ActionTarget) -> Vec<Offer> {
 
 fn for_ana(run: &Run) -> Vec<Option<Offer>> {
     if run.config.get(NEXT_EVENT) != NextEvent::Reload {
-        return vec![change(run, NEXT_EVENT, NextEvent::Reload, "Reload with no failure")];
+        return vec![change(run, NEXT_EVENT, NextEvent::Reload, "Post comments, with no failure")];
     }
 
     vec![
@@ -67,7 +69,7 @@ fn for_follower(run: &Run, follower: Server) -> Vec<Option<Offer>> {
         _ => change(run, PROMOTE, Promotion::MostRecent, "Promote the most up to date"),
     };
 
-    let [fast, slow] = delays(run, APPLY, "Followers apply a write in");
+    let [fast, slow] = delays(run, APPLY, "Set the apply time to");
     vec![
         promotion.filter(|_| has_failover),
         reload_from(run, follower, "Reload from here"),

@@ -1,5 +1,6 @@
 //! Tests of the scene's layout and of what it claims.
 
+use hb_sim::ActionTarget;
 use hb_test_support::assert_scene_fits;
 
 use super::*;
@@ -141,5 +142,18 @@ fn an_erased_write_is_received_and_applied_again() {
     assert_eq!(
         holdings,
         [Holding::Erased, Holding::NotApplied, Holding::NotApplied, Holding::Visible]
+    );
+}
+
+#[test]
+fn a_button_announces_the_switch_between_comments_and_orders() {
+    let labels = |link| hb_test_support::labels(&parse_run(link), ActionTarget::World);
+    assert_eq!(
+        labels("scenario=reload"),
+        ["Place orders, then crash the leader", "Cut off replication"]
+    );
+    assert_eq!(
+        labels("scenario=fallback"),
+        ["Post comments, with no failure", "Restore replication"]
     );
 }
