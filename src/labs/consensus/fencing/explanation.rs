@@ -49,8 +49,13 @@ fn describe_losses(losses: &[(WritePolicy, i64)], shown: WritePolicy) -> String 
         return format!("The {} account lost nothing. Lost elsewhere: {lost}.", shown.label());
     }
 
-    let others = if losses.len() == 1 { " The other two lost nothing." } else { "" };
-    format!("Lost: {lost}.{others}")
+    if losses.len() > 1 {
+        return format!("Lost: {lost}.");
+    }
+
+    let others = WritePolicy::ALL.into_iter().filter(|policy| *policy != shown);
+    let names = join_names(&Vec::from_iter(others.map(|policy| policy.label().to_owned())));
+    format!("Lost: {lost}. The {names} accounts lost nothing.")
 }
 
 fn describe_cause(cause: Cause) -> String {

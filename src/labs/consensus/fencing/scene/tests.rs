@@ -120,3 +120,9 @@ fn a_unique_token_must_be_the_last_readers() {
     assert_eq!(text(link, "request/3").unwrap(), "token 34");
     assert_eq!(text(link, "request/3/verdict").unwrap(), "rejected");
 }
+
+#[test]
+fn the_headline_names_the_accounts_that_are_not_shown() {
+    let headline = explanation_of("scenario=paused-holder;at=end").headline;
+    assert!(headline.ends_with("The fenced and versioned accounts lost nothing."), "{headline}");
+}
