@@ -1,13 +1,15 @@
 //! Declaration of the `gossip` lab: scenarios, metrics, and reference results.
 
-use super::params;
 use super::world::Gossip;
+use super::{offers, params};
 use hb_sim::{Basis, Lab, Reference, Scenario, Symptom, choices};
 
 /// The declaration of the gossip lab.
 pub static LAB: Lab = Lab {
     question: "Every node that gets an update passes it on. Why do some never get it?",
     parameters: params::PARAMETERS,
+    nodes: |_| offers::CLUSTER_NODE,
+    node_name: |_, _| offers::CLUSTER_NAME.to_owned(),
     slowdown: 1,
     key_parameters: &[params::REDUNDANT_LIMIT.id(), params::MODE.id()],
     scenarios: SCENARIOS,

@@ -14,7 +14,7 @@ const SWIM: RelatedLab = RelatedLab {
 pub fn views() -> Views {
     let all = [
         View::scene("Nodes", scene::draw, scene::stats)
-            .with_hint("Play the run to follow the update, one round per second."),
+            .with_hint("Select the nodes to change how they gossip."),
         View::picture("push-vs-pull", "Push vs. pull", charts::draw)
             .with_stats(charts::stats)
             .with_summary(|frame| Some(charts::describe(frame))),

@@ -1,13 +1,14 @@
 //! A large cluster: one square for each node, above a chart of how many have the update.
 
 use hb_diagram::scene::{
-    Align, Canvas, Dot, Label, Link, Mark, Point, Rect, Route, Scene, Tone, Trend,
+    Align, Canvas, Dot, Label, Link, Mark, Point, Rect, Route, Scene, Target, Tone, Trend,
 };
 use hb_sim::prose::format_thousands;
 
 use super::{SPREADING, tone_of};
 use crate::gossip::NodeState;
 use crate::gossip::moment::Moment;
+use crate::gossip::offers::{CLUSTER_NAME, CLUSTER_NODE};
 
 /// The most informed nodes whose calls are drawn.
 const MAX_FOLLOWED: u32 = 16;
@@ -74,6 +75,7 @@ pub(super) fn add(scene: &mut Scene, moment: &Moment<'_>, canvas: Canvas) {
     add_counts(scene, moment, Rect::new(area.left, 4.0, area.width(), 20.0));
     add_nodes(scene, moment, grid);
     add_first_calls(scene, moment, grid);
+    scene.add_target(Target::node(CLUSTER_NODE, CLUSTER_NAME, area));
 
     let plot =
         canvas.pick(Rect::new(70.0, 184.0, 258.0, 48.0), Rect::new(98.0, 286.0, 522.0, 72.0));

@@ -2,12 +2,14 @@
 
 use hb_diagram::Kind;
 use hb_diagram::scene::{
-    Actor, Align, Canvas, Icon, Label, Link, Mark, Message, Pill, Point, Rect, Route, Scene, Tone,
+    Actor, Align, Canvas, Icon, Label, Link, Mark, Message, Pill, Point, Rect, Route, Scene,
+    Target, Tone,
 };
 
 use super::miss::Miss;
 use super::{SPREADING, SYNC, tone_of};
 use crate::gossip::moment::Moment;
+use crate::gossip::offers::{CLUSTER_NAME, CLUSTER_NODE};
 use crate::gossip::protocol::{Transfer, TransferKind};
 use crate::gossip::{Epidemic, GossipMode, NodeState};
 
@@ -81,6 +83,16 @@ impl Ring {
         Rect::around(self.center().offset(across, down), size, size)
     }
 
+    /// Returns the smallest rectangle around all the nodes.
+    fn bounds(&self) -> Rect {
+        self.order.iter().map(|node| self.node(*node)).fold(self.node(0), |all, node| Rect {
+            left: all.left.min(node.left),
+            top: all.top.min(node.top),
+            right: all.right.max(node.right),
+            bottom: all.bottom.max(node.bottom),
+        })
+    }
+
     /// Creates a label just outside the ring, beside a node.
     fn label(&self, node: usize, text: &str, tone: Tone) -> Label {
         let bounds = self.node(node);
@@ -121,6 +133,7 @@ pub(super) fn add(scene: &mut Scene, moment: &Moment<'_>, canvas: Canvas) {
     let ring = &Ring::new(canvas, moment.epidemic);
     let miss = ring.miss.as_ref().filter(|_| moment.is_over);
     add_nodes(scene, moment, ring, miss);
+    scene.add_target(Target::node(CLUSTER_NODE, CLUSTER_NAME, ring.bounds().expanded(4.0)));
     if let Some(text) = moment.losses() {
         let corner = Point::new(4.0, 11.0);
         scene.add("losses", Label::new(text, corner, Tone::Red).align(Align::Start));

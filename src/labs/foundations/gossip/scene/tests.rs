@@ -1,9 +1,10 @@
 //! Tests of the scene's layout and of what it claims.
 
-use hb_test_support::{assert_scene_fits, assert_scene_fits_at_samples};
+use hb_test_support::{accept, assert_scene_fits, assert_scene_fits_at_samples};
 
 use super::*;
 use crate::gossip::LAB;
+use crate::gossip::params::FANOUT;
 
 hb_test_support::lab_helpers!(Gossip);
 
@@ -67,4 +68,15 @@ fn a_miss_is_a_violation_and_shows_how_the_rumor_spread() {
 fn a_sync_that_revives_the_rumor_gets_the_credit() {
     let callout = text("scenario=anti-entropy;nodes=100", "callout").unwrap();
     assert!(callout.contains("sync repairs"), "{callout}");
+}
+
+#[test]
+fn selecting_the_nodes_changes_how_they_gossip() {
+    for link in ["nodes=10", "nodes=100"] {
+        let scene = draw(&simulate(link), Micros::ZERO, Canvas::Narrow);
+        let nodes = scene.targets()[0].subject;
+
+        let changed = accept(&parse_run(link), nodes, "Call two peers per round");
+        assert_eq!(changed.config.get(FANOUT), 2, "{link}");
+    }
 }
