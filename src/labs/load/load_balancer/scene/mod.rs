@@ -64,11 +64,10 @@ pub fn stats(history: &History<ServiceWorld<LoadBalancer>>, at: Micros) -> Vec<S
     let requests = format::number(first.results.started as f64);
 
     if let [left, right] = pools.as_slice() {
-        let p99 = |pool: &Pool<'_>| wording::latency(pool.results.latency.quantile(0.99));
         return vec![
             Stat::new("Requests", requests, Tone::Ink),
-            Stat::new("Slowest 1%, left", p99(left), Tone::Ink),
-            Stat::new("Slowest 1%, right", p99(right), Tone::Ink),
+            Stat::new("Slowest 1%, left", wording::p99(left), Tone::Ink),
+            Stat::new("Slowest 1%, right", wording::p99(right), Tone::Ink),
         ];
     }
 

@@ -114,3 +114,11 @@ fn several_balancers_are_counted() {
     let scene = scene_of("scenario=fast-errors;length=2s;balancers=3");
     assert_eq!(scene.text_of("left/balancer/1").unwrap(), "× 3");
 }
+
+#[test]
+fn a_latency_that_outlasts_the_run_is_in_the_future_tense() {
+    let history = simulate("slow=10");
+    let shown = stats(&history, history.end());
+    assert_eq!(shown[1].value, "will be 2.1 s");
+    assert_eq!(shown[2].value, "600 ms");
+}

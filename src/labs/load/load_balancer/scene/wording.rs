@@ -33,6 +33,16 @@ pub(super) fn latency(latency: Option<Micros>) -> String {
     latency.map_or_else(|| "–".to_owned(), format::duration)
 }
 
+/// Formats a pool's p99 latency, in the future tense if it counts requests that outlast the run.
+pub(super) fn p99(pool: &Pool<'_>) -> String {
+    match pool.results.latency.quantile(0.99) {
+        Some(time) if pool.is_finished() && !pool.has_drained() => {
+            format!("will be {}", format::duration(time))
+        }
+        time => latency(time),
+    }
+}
+
 /// Sums up what a pool's clients have seen, once they have seen anything.
 pub(super) fn result(pool: &Pool<'_>, canvas: Canvas) -> Option<String> {
     if let Some(rate) = pool.error_rate() {
