@@ -19,6 +19,8 @@ pub struct ActionKind {
     pub target: TargetKind,
     /// The amount the action takes, if any. Must be a numeric [`Parameter`].
     pub amount: Option<Parameter>,
+    /// Whether the amount is a detail. See [`Self::with_optional_amount`].
+    pub(crate) is_amount_optional: bool,
     /// Whether a client performs the action, so it is meaningful for any selected node.
     pub by_client: bool,
     /// Whether the protocol chooses the acting node, regardless of the target. See
@@ -84,6 +86,7 @@ impl ActionKind {
             help: "",
             target,
             amount: None,
+            is_amount_optional: false,
             by_client: false,
             auto_routed: false,
             node_digits: None,
@@ -126,6 +129,13 @@ impl ActionKind {
     #[must_use]
     pub const fn with_amount(self, amount: Parameter) -> Self {
         Self { amount: Some(amount), ..self }
+    }
+
+    /// Makes the action take an amount that its label doesn't imply. A description omits the
+    /// default, and names any other value, as in “Add a server: weight 200%.”
+    #[must_use]
+    pub const fn with_optional_amount(self, amount: Parameter) -> Self {
+        Self { amount: Some(amount), is_amount_optional: true, ..self }
     }
 }
 

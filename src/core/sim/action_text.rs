@@ -1,6 +1,6 @@
 //! Human-readable descriptions of actions and their targets.
 
-use crate::{Action, ActionTarget, Run, join_names};
+use crate::{Action, ActionKind, ActionTarget, Run, join_names};
 
 /// Describes an action, such as `Skew clock: n2, +50 ms`.
 pub fn describe_action(run: &Run, action: &Action) -> String {
@@ -10,12 +10,7 @@ pub fn describe_action(run: &Run, action: &Action) -> String {
     if action.on != ActionTarget::World {
         details.push(describe_target(run, action.on));
     }
-    if let Some(amount) = kind.and_then(|kind| kind.amount) {
-        details.push(match kind.and_then(|kind| kind.node_digits) {
-            Some(names) => describe_nodes(run, &names.nodes(action.amount, u16::MAX)),
-            None => amount.display(action.amount),
-        });
-    }
+    details.extend(kind.and_then(|kind| describe_amount(run, kind, action.amount)));
 
     let label = kind.map_or(action.kind, |kind| kind.label);
     if let Some(servers) = kind.and_then(|kind| kind.recipients) {
@@ -23,6 +18,20 @@ pub fn describe_action(run: &Run, action: &Action) -> String {
         return format!("{label} {preposition} {}", details.join(", "));
     }
     if details.is_empty() { label.to_owned() } else { format!("{label}: {}", details.join(", ")) }
+}
+
+fn describe_amount(run: &Run, kind: &ActionKind, value: i64) -> Option<String> {
+    let amount = kind.amount?;
+    if let Some(digits) = kind.node_digits {
+        return Some(describe_nodes(run, &digits.nodes(value, u16::MAX)));
+    }
+
+    let text = amount.display(value);
+    if !kind.is_amount_optional {
+        return Some(text);
+    }
+    (value != amount.default_value())
+        .then(|| format!("{} {text}", amount.label.to_ascii_lowercase()))
 }
 
 fn describe_nodes(run: &Run, nodes: &[u16]) -> String {
@@ -43,5 +52,19 @@ pub fn describe_target(run: &Run, on: ActionTarget) -> String {
             nodes.map(name).collect::<Vec<_>>().join(", ")
         }
         ActionTarget::Message(message) => format!("m{message}"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protocol::sample::LAB;
+
+    #[test]
+    fn an_optional_amount_is_omitted_or_named() {
+        let run = Run::new(&LAB);
+        let fire = |amount| Action { amount, ..Action::on_node(5, "fire", 3) };
+        assert_eq!(describe_action(&run, &fire(1)), "Fire timer: node 3");
+        assert_eq!(describe_action(&run, &fire(2)), "Fire timer: node 3, timer 2");
     }
 }

@@ -79,7 +79,7 @@ pub const DELIVER: ActionKind = ActionKind::new("deliver", "Deliver now", Target
 /// Fires a node's timer immediately.
 pub const FIRE: ActionKind = ActionKind::new("fire", "Fire timer", TargetKind::Node)
     .help("Fires one of the node’s timers immediately.")
-    .with_amount(
+    .with_optional_amount(
         Parameter::count("timer", "Timer", (1, 16), 1)
             .help("Which timer to fire, in the order they were set."),
     );

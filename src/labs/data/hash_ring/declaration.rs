@@ -188,7 +188,7 @@ pub(super) const RESIZE_ACTION: &str = "weigh";
 
 pub(super) const ADD: ActionKind = ActionKind::new(ADD_ACTION, "Add a server", TargetKind::None)
     .help("Adds a server with the next available name.")
-    .with_amount(weight(25, "its capacity as a percentage of a standard server"));
+    .with_optional_amount(weight(25, "its capacity as a percentage of a standard server"));
 pub(super) const REMOVE: ActionKind = ActionKind::new(REMOVE_ACTION, "Remove", TargetKind::Node)
     .help("Permanently removes the server and its virtual nodes.");
 pub(super) const FAIL: ActionKind = ActionKind::new(FAIL_ACTION, "Fail", TargetKind::Node)
