@@ -7,6 +7,8 @@ use crate::{Action, ActionTarget, DynHistory, Importance, Micros, Run};
 
 /// The most milestones that can be told apart on a timeline. A run with more has none marked.
 const MAX_MILESTONES: usize = 16;
+/// A finished run is rewound to the length of its traffic divided by this.
+const REWIND_DIVISOR: u64 = 4;
 
 /// Why a moment is marked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,6 +32,12 @@ pub struct Mark {
     pub label: Option<String>,
     /// What happened.
     pub sentence: String,
+}
+
+/// Returns a time that is early enough for a fault to matter, in a run that ends at `end`.
+pub fn rewind_time(run: &Run, end: Micros) -> Micros {
+    let traffic_end = (run.lab.traffic_end)(&run.config).min(end);
+    Micros(traffic_end.0 / REWIND_DIVISOR).rounded()
 }
 
 /// Returns a run's marks in time order.

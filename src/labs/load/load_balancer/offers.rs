@@ -68,6 +68,7 @@ fn last_server(world: &World, run: &Run, selection: ActionTarget) -> Vec<Offer> 
 #[cfg(test)]
 mod tests {
     use hb_sim::offer::Effect;
+    use hb_sim::timeline::rewind_time;
     use hb_test_support::offers_at;
 
     use super::*;
@@ -92,5 +93,11 @@ mod tests {
             .into_iter()
             .find_map(|offer| (offer.id == "restart").then_some(offer.effect));
         assert!(matches!(restart, Some(Effect::Refuse(_))));
+    }
+
+    #[test]
+    fn a_rewind_leaves_most_of_the_traffic_to_come() {
+        let link = "length=400ms";
+        assert_eq!(rewind_time(&parse_run(link), simulate(link).end()), Micros::from_millis(100));
     }
 }

@@ -1,5 +1,6 @@
 //! The selected node, link, or message, and the menu of what can be done to it.
 
+use hb_sim::timeline::rewind_time;
 use hb_sim::{ActionTarget, Micros, Offer};
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -13,8 +14,6 @@ use crate::widgets::inspector::Inspector;
 const SELECTED: &str = ".workbench .lab-stage svg [aria-pressed=true]";
 /// The distance from the menu to what it's about, and to the edges of the display, in pixels.
 const GAP: f64 = 8.0;
-/// A finished run is rewound to its length divided by this, which leaves a fault time to matter.
-const REWIND_DIVISOR: u64 = 4;
 
 impl Playback {
     /// Selects the target of the next action, or deselects it if it is already selected.
@@ -131,7 +130,10 @@ fn button(playback: Playback, offer: Offer) -> impl IntoView {
 /// At the end of a run, offers to go back to where a fault can still change the result.
 #[component]
 fn Rewind(playback: Playback, target: ActionTarget) -> impl IntoView {
-    let earlier = move || Micros(playback.history_handle.read().end.0 / REWIND_DIVISOR).rounded();
+    let earlier = move || {
+        let end = playback.history_handle.read().end;
+        rewind_time(&playback.spec(), end)
+    };
     let is_offered = move || {
         let acts_then = || {
             playback.offers(earlier(), target).iter().any(|offer| offer.action(earlier()).is_some())
