@@ -18,7 +18,7 @@ pub enum Note {
     RedlockRequested(u32),
     /// A client acquired the lock. Holds the token and the upcoming pause, if any.
     LockAcquired(u32, Option<Micros>),
-    /// The number of instances that have granted the lock so far.
+    /// The number of grants that a client has received so far.
     GrantCounted(u32),
     /// A client acquired the lock on a majority of instances.
     RedlockAcquired {
@@ -71,7 +71,7 @@ pub enum Note {
     TimedOut,
     /// A client gave up after requesting the lock this many times.
     GaveUp(u32),
-    /// A client lost its state in a crash.
+    /// A client restarted with no operation, because it had ended or the crash erased it.
     StateLost,
     /// The lock service granted the lock to this client with this token.
     LockGranted(NodeId, u32),
@@ -117,8 +117,7 @@ impl Fencing {
             Note::LockAcquired(token, pause) => {
                 format!("holds the lock with token {}{}", format_token(token), pause_suffix(*pause))
             }
-            Note::GrantCounted(1) => "1 of 5 has granted the lock so far".to_owned(),
-            Note::GrantCounted(count) => format!("{count} of 5 have granted the lock so far"),
+            Note::GrantCounted(count) => format!("has {count} of 5 grants so far"),
             Note::RedlockAcquired { grants, validity, pause, .. } => format!(
                 "holds the lock: {} granted it, with {} remaining{}",
                 format_instances(*grants),
@@ -154,15 +153,13 @@ impl Fencing {
             ),
             Note::WriteCompleted(pending) => describe_pending(pending),
             Note::UnlockSent(_, false) => "is done and releases the lock".to_owned(),
-            Note::UnlockSent(_, true) => {
-                "releases the lock and will retry the rejected write".to_owned()
-            }
+            Note::UnlockSent(_, true) => "releases the lock and will retry the deposit".to_owned(),
             Note::WriteTimedOut(amount) => format!(
                 "got no response and can’t tell whether the ${amount} deposit was written; gives up"
             ),
             Note::TimedOut => format!("got no response; starts over in {RETRY_DELAY}"),
             Note::GaveUp(attempts) => format!("gives up after {attempts} attempts"),
-            Note::StateLost => "has lost track of the operation".to_owned(),
+            Note::StateLost => "has no operation to resume".to_owned(),
 
             // The lock service.
             Note::LockGranted(client, token) => format!(
@@ -320,10 +317,10 @@ fn clock_check_prefix(validity: Option<i64>) -> String {
 fn describe_redlock_failure(grants: u8, validity: i64) -> String {
     let count = instances(grants).count();
     let reason = match count {
-        0 => "no instance granted the lock".to_owned(),
-        1 | 2 => format!("only {count} of 5 granted the lock ({})", format_instances(grants)),
+        0 => "received no grants".to_owned(),
+        1 | 2 => format!("received only {count} of 5 grants ({})", format_instances(grants)),
         _ => format!(
-            "{count} of 5 granted the lock, but by the local clock it expired {} ago",
+            "received {count} of 5 grants, but by the local clock the lock expired {} ago",
             format_span(validity.saturating_neg())
         ),
     };
@@ -340,8 +337,8 @@ fn describe_pending(pending: &PerAccount<bool>) -> String {
         .collect();
     match rejected[..] {
         [] => "reports success".to_owned(),
-        [name] => format!("the {name} account rejected the write"),
-        _ => format!("the {} accounts rejected the write", rejected.join(" and ")),
+        [name] => format!("the {name} account rejected the deposit"),
+        _ => format!("the {} accounts rejected the deposit", rejected.join(" and ")),
     }
 }
 

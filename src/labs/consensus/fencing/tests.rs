@@ -145,3 +145,23 @@ fn the_callout_reports_a_skipped_write() {
     let link = "scenario=paused-holder;check-expiry=on;do=14s:pause:n4;at=20s";
     assert!(explanation_of(link).callout.unwrap().starts_with("Ana checked the clock"));
 }
+
+#[test]
+fn a_client_reports_only_the_grants_that_reached_it() {
+    let log = simulate("scenario=redlock-pause;do=0ms:partition-out:n4.n5.n6.n7.n8").transcript();
+    assert!(log.contains("sets the key to Ana-1"), "{log}");
+    assert!(log.contains("Ana: the response timer expires: received no grants"), "{log}");
+}
+
+#[test]
+fn a_rejected_read_is_not_called_a_rejected_write() {
+    let log = simulate("scenario=paused-holder;pause-point=read").transcript();
+    assert!(log.contains("rejects the read"), "{log}");
+    assert!(log.contains("the fenced account rejected the deposit"), "{log}");
+}
+
+#[test]
+fn a_finished_client_loses_nothing_in_a_restart() {
+    let log = simulate("scenario=paused-holder;do=20s:crash-keep:n1,21s:restart:n1").transcript();
+    assert!(log.contains("Ana restarts: has no operation to resume"), "{log}");
+}
