@@ -69,7 +69,7 @@ fn headline(outcome: &Outcome, params: &Params) -> String {
             format!("{} can still vote no.", capitalize(&params.names(databases)))
         }
         Standing::Logging => "The outcome is decided and being logged.".to_owned(),
-        Standing::Voted => "The order hasn’t finished yet.".to_owned(),
+        Standing::Unfinished => "The order hasn’t finished yet.".to_owned(),
     }
 }
 

@@ -47,11 +47,11 @@ pub enum Standing {
         locked_ms: i64,
         was_coordinator_down: bool,
     },
-    /// These databases haven't voted.
+    /// These databases haven't voted, and the coordinator hasn't decided.
     Voting(Vec<NodeId>),
     /// A node is writing the decision to its log.
     Logging,
-    Voted,
+    Unfinished,
 }
 
 /// The recorded step that accounts for where the order stands.
@@ -152,6 +152,7 @@ impl Standing {
 
         let voting =
             ids(moment, |database| matches!(database.stage, Stage::Working | Stage::Preparing));
+        let is_undecided = moment.coordinator.outcome().is_none();
         let is_logging = |node: &Node| node.pending_write.and_then(TxnState::outcome).is_some();
         let is_read_only =
             moment.databases.iter().all(|database| database.stage == Stage::ReadOnly);
@@ -163,9 +164,9 @@ impl Standing {
                 was_coordinator_down: was_blocked_during_outage(history),
             },
             Some(decision) => Self::Finished(decision),
-            None if !voting.is_empty() => Self::Voting(voting),
+            None if is_undecided && !voting.is_empty() => Self::Voting(voting),
             None if world.states().any(is_logging) => Self::Logging,
-            None => Self::Voted,
+            None => Self::Unfinished,
         }
     }
 }

@@ -490,3 +490,10 @@ fn a_refused_rollback_is_listed_with_its_reason() {
     let marks = hb_sim::timeline::marks(&parse_run(link), &simulate(link));
     assert!(marks.iter().any(|mark| mark.sentence.contains("nothing to resolve")), "{marks:?}");
 }
+
+#[test]
+fn voting_ends_when_the_coordinator_aborts() {
+    let explanation = explanation_of("scenario=commit;do=1ms:partition:n3;at=end");
+    assert_eq!(explanation.headline, "The order hasn’t finished yet.");
+    assert_eq!(explanation.callout.unwrap(), "A vote didn’t arrive in time, so the order aborts.");
+}
