@@ -190,7 +190,7 @@ impl Words<'_> {
             }
             Some(Progress::Stalled(step)) => {
                 let hang = self.silence(step, Silence::Hung);
-                Explanation::new(format!("{so_far}, but the saga has silently stalled: {hang}."))
+                Explanation::new(format!("{so_far}, but the saga has stalled: {hang}."))
                     .with_callout(format!("{}, and no other service notices.", capitalize(&hang)))
             }
             Some(Progress::CompensationFailed(step)) => {

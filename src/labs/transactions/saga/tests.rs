@@ -265,7 +265,7 @@ fn undoing_a_step_that_never_ran_is_out_of_order() {
 fn an_order_that_stalls_at_its_first_step_was_accepted() {
     assert_eq!(
         headline("style=choreography;t1=hangs"),
-        "The order was accepted, but the saga has silently stalled: flight hung."
+        "The order was accepted, but the saga has stalled: flight hung."
     );
 }
 
@@ -460,4 +460,11 @@ fn a_service_says_what_its_money_is() {
         .iter()
         .map(|member| super::narration::state(world.protocol(), &member.state));
     assert!(states.any(|state| state == "holds $0 in payments"));
+}
+
+#[test]
+fn a_stall_that_reached_an_operator_is_not_called_silent() {
+    let run = "scenario=silent-stall;do=0ms:cut:n4-n3";
+    assert!(simulate(run).transcript().contains("escalates to an operator"));
+    assert_eq!(headline(run), "“book flight” is done, but the saga has stalled: hotel hung.");
 }
