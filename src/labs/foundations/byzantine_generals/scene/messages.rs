@@ -37,7 +37,11 @@ pub(super) fn draw(scene: &mut Scene, layout: Layout, world: &Generals, at: Micr
     // A broadcast is recorded when it arrives, so the next one is on its way.
     let next = execution.broadcasts.get(world.broadcasts_sent());
     let next_drawn = next.filter(|next| next.chain.len() <= DRAWN_ROUNDS);
-    let next_sender = next_drawn.and_then(|next| next.chain.last());
+    let is_in_flight = |from: General, to: General| {
+        next_drawn.is_some_and(|next| {
+            next.chain.last() == Some(&from) && next.messages.iter().any(|message| message.to == to)
+        })
+    };
     let progress = Micros(at.0 % STEP_INTERVAL.0).progress(Micros::ZERO, STEP_INTERVAL);
 
     for from in (P..params.generals).filter(is_shown) {
@@ -51,7 +55,7 @@ pub(super) fn draw(scene: &mut Scene, layout: Layout, world: &Generals, at: Micr
             let route = layout.route(from, to);
             let Some(report) = Report::sent(world, from, to) else {
                 scene.add(format!("{key}/idle"), Link::idle(route));
-                if next_sender == Some(&from) && progress > 0.0 {
+                if is_in_flight(from, to) && progress > 0.0 {
                     let messenger = Dot::new(route.point_at(progress), 5.0, Tone::Gray);
                     scene.add(format!("{key}/messenger"), messenger.moving());
                 }

@@ -119,3 +119,11 @@ fn an_outvoted_report_is_not_what_its_sender_meant() {
     let link = "generals=4;rounds=3;b-a=opposite;b-c=opposite";
     assert_eq!(final_text(link, "A/report/C"), "C read as retreat");
 }
+
+#[test]
+fn a_silent_traitor_sends_no_messenger() {
+    for (link, is_sent) in [("scenario=three", true), ("scenario=three;b-a=nothing", false)] {
+        let scene = draw(&simulate(link), Micros::from_millis(25), Canvas::Wide);
+        assert_eq!(scene.text_of("B-A/messenger").is_some(), is_sent, "{link}");
+    }
+}
