@@ -66,8 +66,9 @@ fn describe_step(step: &Step) -> String {
         Step::ReachedIndirectly(target) => {
             format!("the indirect probe reached {}", Letter(*target))
         }
+        // The entry may predate this probe, so the missing ack isn't given as its cause.
         Step::ProbeFailed(Entry { member, health, .. }) => format!(
-            "ends the period with no ack from {}, so it lists it as {}",
+            "ends the period with no ack from {}, which it lists as {}",
             Letter(*member),
             health.name()
         ),

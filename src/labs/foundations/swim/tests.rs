@@ -151,3 +151,11 @@ fn a_suspicion_timer_that_was_fired_early_is_named() {
     assert!(explanation.headline.ends_with("and B’s suspicion timer fired early."));
     assert_eq!(explanation.callout.unwrap(), "A timer fired early, so live D is declared dead.");
 }
+
+#[test]
+fn a_missing_ack_is_not_blamed_for_an_earlier_verdict() {
+    let transcript = simulate("scenario=crash").transcript();
+    let (_, later) = transcript.split_once("Member C declares D dead").unwrap();
+
+    assert!(later.contains("C ends the period with no ack from D, which it lists as dead"));
+}
