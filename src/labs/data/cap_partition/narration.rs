@@ -53,7 +53,7 @@ pub(super) fn describe_event(event: &Event) -> String {
         ),
         Event::Queued(site) => format!("The client at {} waits for its turn.", site.name()),
         Event::Healed => {
-            "The partition heals, and each site sends its state to the others.".to_owned()
+            "Every link is now up, and each site sends its state to the others.".to_owned()
         }
     }
 }

@@ -123,3 +123,12 @@ fn restoring_a_link_syncs_its_ends_and_keeps_the_earlier_stale_read() {
     assert_eq!([before.observed_balance, after.observed_balance], [300, 100]);
     assert!(history.last().is_partitioned());
 }
+
+#[test]
+fn a_sync_without_a_partition_mentions_none() {
+    let link = "west-north=up;north-east=up;west-east=up;scripted=on;heals=on";
+    let transcript = simulate(link).transcript();
+    let sync = transcript.lines().find(|line| line.contains("sends its state")).unwrap();
+
+    assert!(!sync.contains("partition"), "{sync}");
+}
