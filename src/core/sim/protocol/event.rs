@@ -192,7 +192,7 @@ impl<P: Protocol> Event<P> {
                 format!("{me} crashes and loses its in-memory state")
             }
             EventKind::Crashed { kept_memory: true } => {
-                format!("{me} crashes but keeps its in-memory state")
+                format!("{me} crashes but keeps all of its data")
             }
             EventKind::Restarted => format!("{me} restarts"),
             EventKind::Paused => format!("{me} pauses; incoming messages are queued"),

@@ -8,7 +8,7 @@ pub const CRASH: ActionKind = ActionKind::new("crash", "Crash", TargetKind::Node
     .help("Crashes the node. It loses its in-memory state, but its disk survives.");
 /// Crashes a node but preserves all of its state, including memory.
 pub const CRASH_KEEP: ActionKind =
-    ActionKind::new("crash-keep", "Crash (keep memory)", TargetKind::Node).help(
+    ActionKind::new("crash-keep", "Crash (keep all data)", TargetKind::Node).help(
         "Crashes the node but preserves all of its state, even what wasn’t on disk. This acts \
          like a long pause that also drops messages.",
     );
