@@ -29,7 +29,7 @@ pub(super) const ALL: &[Property<Cluster<Quorum>>] = &[
         .check(monotonic_reads)
         .tested_when(
             |world| read_after_read(world).is_some(),
-            "No completed read has followed a read of a new price.",
+            "No completed read has followed another read.",
         ),
     Property::new(STORED_ON_QUORUM, "Acked writes are on W replicas")
         .description(
@@ -52,10 +52,10 @@ fn read_after_write(world: &Cluster<Quorum>) -> Option<(&Operation, &Operation)>
     Some((read, newest_write_before(world, read)?))
 }
 
-/// Returns the read that has just completed, and an earlier one that it could have fallen behind.
+/// Returns the read that has just completed, and the earlier one with the newest version.
 fn read_after_read(world: &Cluster<Quorum>) -> Option<(&Operation, &Operation)> {
     let read = just_completed_read(world)?;
-    Some((read, newest_read_before(world, read).filter(|earlier| earlier.version > 0)?))
+    Some((read, newest_read_before(world, read)?))
 }
 
 fn newest_acknowledged(world: &Cluster<Quorum>) -> Option<u32> {

@@ -296,6 +296,7 @@ fn an_invariant_holds_only_once_it_is_tested() {
     for (id, untested, tested) in [
         (FRESH_READS, "scenario=blocked", "scenario=majority"),
         (MONOTONIC_READS, "scenario=majority", "scenario=write-back"),
+        (MONOTONIC_READS, "scenario=unlucky", "scenario=unlucky;do=80ms:read:n2"),
         (STORED_ON_QUORUM, "scenario=blocked", "scenario=majority"),
     ] {
         assert_eq!(invariant_status(untested, id), InvariantStatus::NotTested);
