@@ -241,6 +241,8 @@ pub trait DynHistory: Any + Debug + Send + Sync {
     fn can_apply(&self, at: Micros, actions: &[Action]) -> Vec<bool>;
     /// Returns what the reader can do to `selection` just after `at`. See [`World::offers`].
     fn offers(&self, run: &Run, at: Micros, selection: ActionTarget) -> Vec<Offer>;
+    /// Returns the best time for a fault. See [`World::rewind_time`].
+    fn rewind_time(&self) -> Option<Micros>;
     /// Returns the period around `at` in which only routine events occur, if the world is idle
     /// then. See [`World::IS_IDLE_BETWEEN_EVENTS`].
     fn idle_period(&self, at: Micros) -> Option<Range<Micros>>;
@@ -310,6 +312,10 @@ impl<W: World> DynHistory for History<W> {
         let mut world = self.world_at(at);
         world.queue_mut().advance_to(at.min(self.end));
         offer::available(&world, run, selection)
+    }
+
+    fn rewind_time(&self) -> Option<Micros> {
+        W::rewind_time(self)
     }
 
     fn idle_period(&self, at: Micros) -> Option<Range<Micros>> {

@@ -7,7 +7,7 @@ use crate::{Action, ActionTarget, DynHistory, Importance, Micros, Run};
 
 /// The most milestones that can be told apart on a timeline. A run with more has none marked.
 const MAX_MILESTONES: usize = 16;
-/// A finished run is rewound to the length of its traffic divided by this.
+/// By default, a run is rewound to the length of its traffic divided by this.
 const REWIND_DIVISOR: u64 = 4;
 
 /// Why a moment is marked.
@@ -34,10 +34,10 @@ pub struct Mark {
     pub sentence: String,
 }
 
-/// Returns a time that is early enough for a fault to matter, in a run that ends at `end`.
-pub fn rewind_time(run: &Run, end: Micros) -> Micros {
-    let traffic_end = (run.lab.traffic_end)(&run.config).min(end);
-    Micros(traffic_end.0 / REWIND_DIVISOR).rounded()
+/// Returns a time that is early enough for a fault to matter.
+pub fn rewind_time(run: &Run, history: &dyn DynHistory) -> Micros {
+    let traffic_end = (run.lab.traffic_end)(&run.config).min(history.end());
+    history.rewind_time().unwrap_or(Micros(traffic_end.0 / REWIND_DIVISOR)).rounded()
 }
 
 /// Returns a run's marks in time order.

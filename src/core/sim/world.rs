@@ -98,6 +98,11 @@ pub trait World: Clone + Debug + Send + Sync + 'static {
         offer::standard(run, selection)
     }
 
+    /// Returns the best time to go back to for a fault to matter, if the lab knows of one.
+    fn rewind_time(_history: &History<Self>) -> Option<Micros> {
+        None
+    }
+
     /// Returns the minimum duration of a run. The run continues past it while foreground events
     /// remain.
     fn min_duration(&self) -> Micros {

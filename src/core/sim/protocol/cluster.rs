@@ -588,6 +588,10 @@ impl<P: Protocol> World for Cluster<P> {
         P::offers(self, run, selection)
     }
 
+    fn rewind_time(history: &History<Self>) -> Option<Micros> {
+        P::rewind_time(history)
+    }
+
     fn min_duration(&self) -> Micros {
         let min_duration = self.protocol.min_duration();
         let settle_time = self.protocol.settle_time();

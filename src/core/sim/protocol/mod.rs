@@ -235,6 +235,11 @@ pub trait Protocol: Clone + Debug + PartialEq + Send + Sync + 'static {
         offer::standard(run, selection)
     }
 
+    /// Returns the best time for a fault. See [`World::rewind_time`](crate::World::rewind_time).
+    fn rewind_time(_history: &History<Cluster<Self>>) -> Option<Micros> {
+        None
+    }
+
     /// Returns whether a note marks a milestone, which is highlighted in the event list.
     fn is_milestone(&self, _note: &Self::Note) -> bool {
         false

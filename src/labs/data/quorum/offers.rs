@@ -2,10 +2,11 @@
 
 use hb_lab_views::{Frame, Placement};
 use hb_sim::protocol::{Cluster, NodeId, Status, faults};
-use hb_sim::{Action, ActionTarget, Offer, Run, offer};
+use hb_sim::{Action, ActionTarget, History, Micros, Offer, Run, offer};
 
 use super::declaration::{READ, READ_FROM, WRITE};
 use super::nodes::CLIENTS;
+use super::operations::writes;
 use super::{Quorum, READER, READER_2, WRITER};
 
 /// Returns the offers for a selection, with the most useful first.
@@ -43,6 +44,13 @@ fn for_replica(world: &Cluster<Quorum>, run: &Run, replica: NodeId) -> Vec<Offer
     offers
 }
 
+/// Returns a time when the last write has been sent, but hasn't reached any replica.
+pub(super) fn during_last_write(history: &History<Cluster<Quorum>>) -> Option<Micros> {
+    let sent = writes(history.last()).map(|write| write.invoked_at).max()?;
+    let next_event = history.next_after(sent)?;
+    Some(Micros(sent.0.midpoint(next_event.0)))
+}
+
 /// Outside the workbench, restores a replica that is down and otherwise crashes it, for the whole
 /// run.
 pub(super) fn toggle_crash(
@@ -69,7 +77,6 @@ pub(super) fn toggle_crash(
 mod tests {
     use hb_lab_views::Context;
     use hb_sim::offer::Effect;
-    use hb_sim::{History, Micros};
     use hb_test_support::{accept, assert_scene_fits};
 
     use super::*;
@@ -77,7 +84,7 @@ mod tests {
 
     hb_test_support::lab_helpers!(Cluster<Quorum>);
 
-    /// Crashes a replica where “go back” leads, restarts it, and reads from it, in seven taps.
+    /// Crashes a replica when only A has the write, restarts it, and reads from it.
     fn callout_after_outage(link: &str, node: NodeId) -> String {
         let replica = ActionTarget::Node(node);
         let mut run = parse_run(link);
@@ -103,6 +110,13 @@ mod tests {
                 "No replica is in both groups.",
             ]
         );
+    }
+
+    #[test]
+    fn going_back_leads_to_before_any_replica_has_the_write() {
+        // Ana writes at 1 ms, and A gets it first, at 17 ms.
+        let run = parse_run("scenario=unlucky");
+        assert_eq!((run.lab.engine.history)(&run).rewind_time(), Some(Micros::from_millis(9)));
     }
 
     #[test]

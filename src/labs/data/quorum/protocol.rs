@@ -152,6 +152,10 @@ impl Protocol for Quorum {
         offers::offers(world, run, selection)
     }
 
+    fn rewind_time(history: &History<Cluster<Self>>) -> Option<Micros> {
+        offers::during_last_write(history)
+    }
+
     fn on_crash(&self, node: &mut Node) {
         match node {
             Node::Client(client) => {

@@ -131,8 +131,8 @@ fn button(playback: Playback, offer: Offer) -> impl IntoView {
 #[component]
 fn Rewind(playback: Playback, target: ActionTarget) -> impl IntoView {
     let earlier = move || {
-        let end = playback.history_handle.read().end;
-        rewind_time(&playback.spec(), end)
+        let history = playback.history_handle.get();
+        rewind_time(&playback.spec(), history.inner.as_ref())
     };
     let is_offered = move || {
         let acts_then = || {
