@@ -33,15 +33,37 @@ fn for_replica(world: &Cluster<Quorum>, run: &Run, replica: NodeId) -> Vec<Offer
     } else {
         Offer::act(&READ_FROM, selection)
     };
+    let read = read.labeled("Read, and wait for its reply");
 
     let mut offers = vec![
-        read.labeled("Read, and wait for its reply"),
+        restart_and_read(world, run, replica).unwrap_or(read),
         Offer::act(&faults::CRASH, selection).labeled("Crash and lose its data"),
         Offer::act(&faults::CRASH_KEEP, selection).labeled("Crash and keep its data"),
     ];
     let is_other_fault = |offer: &Offer| faults::is_fault(offer.id) && offer.id != faults::CRASH.id;
     offers.extend(offer::standard(run, selection).into_iter().filter(is_other_fault));
     offers
+}
+
+/// Takes both steps, if the replica is down and Ben can read.
+fn restart_and_read(world: &Cluster<Quorum>, run: &Run, replica: NodeId) -> Option<Offer> {
+    if world.status(replica) != Status::Crashed || world.status(READER) != Status::Up {
+        return None;
+    }
+
+    let on = ActionTarget::Node(replica);
+    let at = world.now().next();
+    let restart = Offer::act(&faults::RESTART, on).action(at)?;
+    let read = Offer::act(&READ_FROM, on).action(at.next())?;
+
+    let mut continued = Run { cursor: Micros::END, ..run.clone() };
+    let has_room = continued.add_action(restart) && continued.add_action(read);
+    let effect = offer::Effect::Continue(Box::new(continued));
+    has_room.then(|| Offer {
+        id: READ_FROM.id,
+        label: "Restart and read from it".to_owned(),
+        effect,
+    })
 }
 
 /// Returns a time when the last write has been sent, but hasn't reached any replica.
@@ -117,6 +139,17 @@ mod tests {
         // Ana writes at 1 ms, and A gets it first, at 17 ms.
         let run = parse_run("scenario=unlucky");
         assert_eq!((run.lab.engine.history)(&run).rewind_time(), Some(Micros::from_millis(9)));
+    }
+
+    #[test]
+    fn a_crashed_replica_is_restarted_and_read_in_one_step() {
+        let replica = ActionTarget::Node(CLIENTS + 1);
+        let crashed =
+            accept(&parse_run("scenario=unlucky;at=9ms"), replica, "Crash and keep its data");
+        let run = accept(&crashed, replica, "Restart and read from it");
+
+        let explanation = (run.lab.engine.history)(&run).explain(Micros::END).unwrap();
+        assert_eq!(explanation.callout.unwrap(), "A was down and missed $25.");
     }
 
     #[test]
