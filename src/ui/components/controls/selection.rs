@@ -1,5 +1,6 @@
 //! The selected node, link, or message, and the menu of what can be done to it.
 
+use hb_diagram::scene::{Point, Rect};
 use hb_sim::timeline::rewind_time;
 use hb_sim::{ActionTarget, Micros, Offer};
 use leptos::html::Div;
@@ -184,21 +185,57 @@ fn selected_element() -> Option<web_sys::Element> {
     })
 }
 
-/// Puts the menu below the selected element, or above it if there is no room. On a phone, the
-/// stylesheet ignores this position.
+/// Puts the menu next to the selected element. On a phone, the stylesheet ignores this position.
 fn place(menu: &web_sys::HtmlElement) {
     let Some((selected, display)) = selected_element().zip(menu.parent_element()) else { return };
-    let anchor = selected.get_bounding_client_rect();
-    let area = display.get_bounding_client_rect();
-    let size = menu.get_bounding_client_rect();
+    let area = bounds_of(&display);
+    let corner = menu_corner(bounds_of(menu), bounds_of(&selected), area);
 
-    let centered = anchor.left() + (anchor.width() - size.width()) / 2.0;
-    let left = centered.min(area.right() - size.width() - GAP);
-    let below = anchor.bottom() + GAP;
-    let fits_below = below + size.height() <= area.bottom();
-    let top = if fits_below { below } else { anchor.top() - size.height() - GAP };
-
-    for (property, offset) in [("--left", left - area.left()), ("--top", top - area.top())] {
+    for (property, offset) in [("--left", corner.x - area.left), ("--top", corner.y - area.top)] {
         let _ = menu.style().set_property(property, &format!("{}px", offset.max(GAP)));
+    }
+}
+
+fn bounds_of(element: &web_sys::Element) -> Rect {
+    let bounds = element.get_bounding_client_rect();
+    Rect::new(bounds.left(), bounds.top(), bounds.width(), bounds.height())
+}
+
+/// Returns the menu's top left corner, on the first side of `anchor` that has room in `area`.
+fn menu_corner(menu: Rect, anchor: Rect, area: Rect) -> Point {
+    let max_left = area.right - menu.width() - GAP;
+    let max_top = area.bottom - menu.height();
+    let centered = Rect::around(anchor.center(), menu.width(), menu.height());
+    let x = centered.left.min(max_left);
+    let y = centered.top.min(max_top);
+
+    let below = Point::new(x, anchor.bottom + GAP);
+    let above = Point::new(x, anchor.top - menu.height() - GAP);
+    let right = Point::new(anchor.right + GAP, y);
+    let left = Point::new(anchor.left - menu.width() - GAP, y);
+
+    let sides = [
+        (below, below.y <= max_top),
+        (above, above.y >= area.top),
+        (right, right.x <= max_left),
+        (left, left.x >= area.left),
+    ];
+    sides.into_iter().find(|(_, fits)| *fits).map_or(above, |(corner, _)| corner)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_menu_goes_on_a_side_with_room() {
+        let area = Rect::new(0.0, 0.0, 900.0, 500.0);
+        let menu = Rect::new(0.0, 0.0, 300.0, 280.0);
+        let corner = |left, top| menu_corner(menu, Rect::new(left, top, 100.0, 100.0), area);
+
+        assert_eq!(corner(400.0, 0.0), Point::new(300.0, 108.0), "below");
+        assert_eq!(corner(400.0, 400.0), Point::new(300.0, 112.0), "above");
+        assert_eq!(corner(50.0, 200.0), Point::new(158.0, 110.0), "right");
+        assert_eq!(corner(750.0, 200.0), Point::new(442.0, 110.0), "left");
     }
 }
