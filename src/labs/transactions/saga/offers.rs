@@ -163,11 +163,15 @@ fn replay_failing_undo(run: &Run, step: u8, label: String) -> Option<Offer> {
     let key = *COMPENSATION_KEYS.get(usize::from(step).checked_sub(1)?)?;
     let service = ActionTarget::Node(service_node(step));
 
-    let mut replay = run.with(key, CompensationBehavior::Fails);
+    let mut replay = run.clone();
     replay
         .actions
         .retain(|action| action.on != service || ![REPAIR.id, FAIL_UNDO.id].contains(&action.kind));
-    Some(Offer::rerun(key.id(), label, replay))
+
+    // Unlike a setting, an action appears on the timeline and in the list of faults.
+    let fault = Offer::act(&FAIL_UNDO, service).action(Micros::ZERO)?;
+    let fails = run.config.get(key) == CompensationBehavior::Fails || replay.add_action(fault);
+    fails.then(|| Offer::rerun(FAIL_UNDO.id, label, replay))
 }
 
 /// Returns whether an unfinished order may still ask a service for an operation.
@@ -197,7 +201,9 @@ fn toggle_failure(mut run: Run, step: u8) -> Run {
 #[cfg(test)]
 mod tests {
     use hb_lab_views::Context;
+    use hb_sim::History;
     use hb_sim::offer::Effect;
+    use hb_sim::timeline::{self, MarkKind};
     use hb_test_support::{accept, assert_scene_fits, offers_at};
 
     use super::*;
@@ -229,6 +235,18 @@ mod tests {
                 assert!(callout(&stuck_again).ends_with("needs a repair."));
             }
         }
+    }
+
+    #[test]
+    fn a_refund_that_fails_in_a_replay_is_listed_as_a_fault() {
+        let run =
+            accept(&parse_run("scenario=no-car;at=end"), HOTEL, "Fail the refund in a replay");
+        let history = History::<Cluster<Saga>>::simulate(&run);
+
+        let mut marks = timeline::marks(&run, &history);
+        marks.retain(|mark| mark.kind == MarkKind::Intervention);
+        assert_eq!(marks.len(), 1);
+        assert!(marks[0].sentence.contains("hotel"), "{marks:?}");
     }
 
     #[test]
