@@ -94,11 +94,12 @@ fn titles(layout: &Layout, replica: &Replica<'_>, rows: &[(Index, Row)]) -> Vec<
     let texts = if count == 0 {
         vec!["log".to_owned()]
     } else if replica.commands().count() == shown.len() {
+        // A bare count would read as the first row, but a no-op can be anywhere in the log.
         let noops = count_of(count, "no-op");
         vec![
-            count_of(count, "election no-op"),
-            format!("log · {noops}"),
-            noops,
+            format!("{noops} not shown"),
+            format!("{noops} hidden"),
+            format!("+{noops}"),
             format!("{count} more"),
             format!("+{count}"),
         ]
