@@ -45,6 +45,11 @@ fn a_leader_postpones_a_meeting_in_three_actions() {
 
         session.click("[data-command=undo-postpone]").await;
         session.wait_for_text(".group-when", "January 8").await;
+
+        session.wait_for_text(".group-tools", "Moved to").await;
+        session.click("[data-week=replication]").await;
+        let is_cleared = "!document.querySelector('.group-tools').textContent.includes('Moved to')";
+        session.wait_until("another week doesn't say that it moved", is_cleared).await;
     });
 }
 

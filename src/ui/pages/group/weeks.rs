@@ -53,7 +53,11 @@ fn WeekRow(open: OpenPlan, id: String, name: String) -> impl IntoView {
     let is_removed = move || slot.read().is_none();
     let current =
         move || day().is_some_and(|day| day == open.session.read().meeting.day).then_some("true");
-    let show = move |_| open.group.choose_day(untrack(day));
+    let show = move |_| {
+        // The status is about the week that was on screen.
+        open.status.set(String::new());
+        open.group.choose_day(untrack(day));
+    };
     let controls = move || {
         open.is_editing.get().then(|| {
             view! {
