@@ -176,3 +176,29 @@ fn empty_flashcards_page_offers_starter_cards() {
         wait_until_stored(&session, "\"question/").await;
     });
 }
+
+/// Waits until the first element that matches `selector` starts in the top third of the viewport.
+async fn wait_until_near_top(session: &Session, selector: &str) {
+    let top = format!("document.querySelector('{selector}').getBoundingClientRect().top");
+    let is_near_top = format!("{top} >= 0 && {top} < innerHeight / 3");
+    session.wait_until(&format!("{selector} is near the top"), &is_near_top).await;
+}
+
+#[test]
+fn a_card_a_question_and_a_plan_start_in_view_at_double_zoom() {
+    browser().run_test(|session| async move {
+        session.set_viewport(683, 325).await;
+        session.open("/review/").await;
+        session.click("[data-command=starter]").await;
+        wait_until_near_top(&session, ".review-prompt").await;
+
+        session.open("/drill/").await;
+        session.click("[data-command=begin]").await;
+        wait_until_near_top(&session, ".interview-question").await;
+
+        session.open("/practice/").await;
+        session.click("[data-command=make-plan]").await;
+        session.wait_for_text("h1", "Interview in 21 days").await;
+        wait_until_near_top(&session, "main h1").await;
+    });
+}

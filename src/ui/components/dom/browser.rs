@@ -130,6 +130,21 @@ pub fn focus(element: &web_sys::Element) {
     }
 }
 
+/// Focuses an element, and scrolls to it if it starts above the viewport or too low to be read.
+pub fn focus_for_reading(element: &web_sys::Element) {
+    /// The height in pixels of a question, the start of its answer, and a row of buttons.
+    const MIN_ROOM: f64 = 240.0;
+
+    focus(element);
+
+    let (_, height) = window_size();
+    let top = element.get_bounding_client_rect().top();
+    let room = height - top;
+    if top < 0.0 || room < MIN_ROOM {
+        element.scroll_into_view();
+    }
+}
+
 /// Focuses the first element that matches `selector`. Use this to move the focus before removing
 /// the focused element.
 pub fn focus_selector(selector: &str) {

@@ -12,7 +12,7 @@ use crate::interactive::announce_verdict;
 use crate::markup::HtmlBlock;
 use crate::text;
 use hb_book::{self as book, CardFace, Markup, Quiz};
-use hb_components::dom::browser::{closest, focus, query_all_in, target};
+use hb_components::dom::browser::{closest, focus, focus_for_reading, query_all_in, target};
 use hb_components::dom::shortcuts;
 use hb_components::site::{clock, study_store};
 use hb_sim::cast;
@@ -36,10 +36,7 @@ pub fn Flashcard(
     let article = NodeRef::<Article>::new();
     Effect::new(move |_| {
         if let Some(article) = article.get() {
-            focus(&article);
-            if article.get_bounding_client_rect().top() < 0.0 {
-                article.scroll_into_view();
-            }
+            focus_for_reading(&article);
         }
     });
 

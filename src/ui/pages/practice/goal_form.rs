@@ -58,7 +58,10 @@ pub fn view(is_open: RwSignal<bool>) -> AnyView {
         });
 
         is_open.set(false);
-        request_animation_frame(|| browser::focus_selector("main h1"));
+        request_animation_frame(|| {
+            window().scroll_to_with_x_and_y(0.0, 0.0);
+            browser::focus_selector("main h1");
+        });
     };
 
     let no_date = form::checkbox(

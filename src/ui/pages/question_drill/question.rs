@@ -25,8 +25,8 @@ pub fn view(
     let section = NodeRef::<Section>::new();
     Effect::new(move |_| {
         if let Some(section) = section.get() {
-            browser::focus(&section);
             window().scroll_to_with_x_and_y(0.0, 0.0);
+            browser::focus_for_reading(&section);
         }
     });
 
