@@ -134,3 +134,12 @@ fn a_jagged_line_does_not_run_through_its_name() {
     );
     assert_eq!(scene.text_of("chart/band/retries"), None);
 }
+
+#[test]
+fn the_service_is_not_down_while_most_requests_succeed() {
+    let scene = last_scene(
+        "scenario=layers;length=16s;fault-duration=0ms;\
+         do=2700001us:crash:n2,5100001us:crash:n1,12200001us:restart:n1,15100002us:restart:n2",
+    );
+    assert!(scene.description().starts_with("Degraded: 130 of 200"));
+}
