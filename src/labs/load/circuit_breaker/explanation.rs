@@ -1,7 +1,7 @@
 //! The words for each outcome.
 
 use hb_service_lab::format;
-use hb_sim::prose::{count_of, format_thousands};
+use hb_sim::prose::{count_of, format_thousands, join_names};
 use hb_sim::{Explanation, capitalize};
 
 use super::invariants::NO_CASCADE;
@@ -12,9 +12,10 @@ impl Outcome {
     /// Words the status as the headline, and the finding as the callout.
     pub fn explain(&self) -> Explanation {
         let mut sentences = vec![self.headline()];
-        if self.failed > 0 && !matches!(self.status, Status::Crashed(_)) {
-            sentences
-                .extend(self.last_crash.map(|tier| format!("Earlier, {} crashed.", tier.name)));
+        if self.failed > 0 && !self.crashed.is_empty() && !matches!(self.status, Status::Crashed(_))
+        {
+            let names = Vec::from_iter(self.crashed.iter().map(|tier| tier.name));
+            sentences.push(format!("Earlier, {} crashed.", join_names(&names)));
         }
 
         Explanation {

@@ -27,8 +27,8 @@ pub(super) struct Outcome {
     pub timed_out: u64,
     /// Whether pages have had to queue at any time so far.
     pub has_cascaded: bool,
-    /// The last of web and product to have crashed, even if it has restarted.
-    pub last_crash: Option<Tier>,
+    /// Which of web and product have crashed, even if they have restarted.
+    pub crashed: Vec<Tier>,
     /// Whether the status is a queue, which has violated [`NO_CASCADE`].
     pub is_violation: bool,
 }
@@ -113,20 +113,20 @@ impl Outcome {
             failed: Period::so_far(store.recording(), at).sum(Scope::Overall, Stats::failed),
             timed_out: world::timeouts(&store),
             has_cascaded,
-            last_crash: last_crash(store.recording(), at),
+            crashed: crashed(store.recording(), at),
             is_violation: has_queue && has_cascaded,
         }
     }
 }
 
-fn last_crash(recording: &Recording, at: Micros) -> Option<Tier> {
-    let events = recording.events_until(at).iter().rev();
-    let mut crashes = events.filter(|event| event.change == Change::Fault(FaultKind::Crash));
-    crashes.find_map(|crash| {
-        [WEB, PRODUCT]
-            .into_iter()
-            .find(|tier| recording.nodes(tier.name).any(|node| node == crash.node))
-    })
+fn crashed(recording: &Recording, at: Micros) -> Vec<Tier> {
+    let has_crashed = |tier: &Tier| {
+        recording.events_until(at).iter().any(|event| {
+            event.change == Change::Fault(FaultKind::Crash)
+                && recording.nodes(tier.name).any(|node| node == event.node)
+        })
+    };
+    [WEB, PRODUCT].into_iter().filter(has_crashed).collect()
 }
 
 fn status(store: &Store, moment: &Moment<'_>) -> Status {

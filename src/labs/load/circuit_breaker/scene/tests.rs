@@ -118,3 +118,10 @@ fn a_hung_service_supplies_no_dates() {
     let scene = draw(&simulate("length=3s"), Micros::from_millis(1_050), Canvas::Wide);
     assert_eq!(scene.text_of("page/state").unwrap(), "✗ hangs");
 }
+
+#[test]
+fn a_later_crash_does_not_hide_an_earlier_one() {
+    let scene =
+        last_scene("fault=down;do=500ms:crash:n2,1s:crash:n1,1500ms:restart:n1,2s:restart:n2");
+    assert!(scene.description().contains("Earlier, web and product crashed."));
+}
