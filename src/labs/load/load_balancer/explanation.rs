@@ -52,7 +52,9 @@ fn describe(outcome: &Outcome) -> Explanation {
             quoted(format!("{} fails instantly, so it looks least busy", name(server)))
         }
         Finding::ReturnsErrors { server } => {
-            quoted(format!("{} fails every request that it gets", name(server)))
+            // It does so under any policy, so the headline names none.
+            let sentence = format!("{} fails every request that it gets.", name(server));
+            Explanation::new(format!("{result} {sentence}")).with_callout(sentence)
         }
         Finding::SeveralFailed { ref crashed, ref erring } => {
             let clauses = [(crashed, "crashed"), (erring, "returned errors")]

@@ -122,3 +122,10 @@ fn a_latency_that_outlasts_the_run_is_in_the_future_tense() {
     assert_eq!(shown[1].value, "will be 2.1 s");
     assert_eq!(shown[2].value, "600 ms");
 }
+
+#[test]
+fn a_failing_server_is_not_blamed_on_one_policy() {
+    let scene =
+        scene_of("top=round-robin;bottom=random;servers=10;last-server=failing;length=5s;at=end");
+    assert!(scene.description().contains("with random. Server J fails every request"));
+}
