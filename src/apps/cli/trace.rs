@@ -39,8 +39,8 @@ pub fn command(args: Args) -> Result<CommandOutput, CliError> {
     if format == Format::Text {
         let history = (run.lab.engine.history)(&run);
         let summary = RunSummary::at(run.lab, &*history, history.end());
-        if let Some(status) = summary.status {
-            text += &format!("Outcome: {status}\n");
+        if let Some(outcome) = summary.status.or(summary.violation) {
+            text += &format!("Outcome: {outcome}\n");
         }
     }
     Ok(CommandOutput::text(text))

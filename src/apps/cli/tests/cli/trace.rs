@@ -63,3 +63,9 @@ fn runs_a_schedule_from_a_file() {
     let message = format!("{path}: Line 2: “SAVEPOINT a” isn’t supported.");
     assert_rejected(&["trace", "isolation", "--input", path], &message);
 }
+
+#[test]
+fn prints_an_outcome_that_describes_a_violation() {
+    let trace = run_stdout(&["trace", "retry-storm", "--scenario", "storm"]);
+    assert!(trace.contains("\nOutcome: Still down"), "{trace}");
+}
