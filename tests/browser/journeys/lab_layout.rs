@@ -68,3 +68,40 @@ fn the_check_notices_a_small_scene_and_a_covered_control() {
         }
     });
 }
+
+#[test]
+fn figures_questions_and_search_fit_a_phone_in_landscape() {
+    browser().run_test(|session| async move {
+        session.set_viewport(844, 340).await;
+        for page in ["/", "/chapter/caching/"] {
+            session.open(page).await;
+            let fits = "(box => box.height > 0 && box.height <= innerHeight
+                    && Math.abs(box.left + box.right - document.body.clientWidth) < 2)
+                (document.querySelector('.inline-lab').getBoundingClientRect())";
+            session.wait_until(&format!("the figure of {page} fits and is centered"), fits).await;
+        }
+
+        session.open("/questions/").await;
+        let is_in_view =
+            "document.querySelector('.bank-question').getBoundingClientRect().bottom < innerHeight";
+        session.expect("the first question is in view", is_in_view).await;
+
+        session.click(".search-button").await;
+        let fills_window = "document.querySelector('dialog.search')?.offsetHeight === innerHeight";
+        session.wait_until("search fills the window", fills_window).await;
+    });
+}
+
+#[test]
+fn the_selection_menu_leaves_the_scene_uncovered_in_landscape() {
+    browser().run_test(|session| async move {
+        session.set_viewport(844, 340).await;
+        session.open(&lab::page("quorum")).await;
+        session.click("[data-canvas=narrow] [aria-label='Replica B']").await;
+        session.find(".lab-selection").await;
+
+        let is_beside = "document.querySelector('.lab-selection').getBoundingClientRect().right
+            <= document.querySelector('.lab-stage').getBoundingClientRect().left";
+        session.expect("the menu is beside the scene", is_beside).await;
+    });
+}
