@@ -75,8 +75,6 @@ pub struct Lab {
     /// The default playback slowdown relative to real time, chosen so messages can be followed by
     /// eye. It is overridden for long runs or by the user.
     pub slowdown: u16,
-    /// Returns when requests stop arriving, in a lab whose runs go on long after that.
-    pub traffic_end: fn(&Config) -> Micros,
     /// Returns the number of nodes in a configuration. Nodes are numbered from 1.
     pub nodes: fn(&Config) -> u16,
     /// Returns a node's display name.
@@ -144,7 +142,6 @@ impl Lab {
             metrics: W::Metric::OPTIONS,
             references: &[],
             headline_invariants: None,
-            traffic_end: |_| Micros::END,
             nodes: |_| 0,
             node_name: |_, node| format!("n{node}"),
             experiment: None,

@@ -7,8 +7,8 @@ use crate::{Action, ActionTarget, DynHistory, Importance, Micros, Run};
 
 /// The most milestones that can be told apart on a timeline. A run with more has none marked.
 const MAX_MILESTONES: usize = 16;
-/// By default, a run is rewound to the length of its traffic divided by this.
-const REWIND_DIVISOR: u64 = 4;
+/// By default, a run is rewound to its length divided by this.
+pub const REWIND_DIVISOR: u64 = 4;
 
 /// Why a moment is marked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,9 +35,8 @@ pub struct Mark {
 }
 
 /// Returns a time that is early enough for a fault to matter.
-pub fn rewind_time(run: &Run, history: &dyn DynHistory) -> Micros {
-    let traffic_end = (run.lab.traffic_end)(&run.config).min(history.end());
-    history.rewind_time().unwrap_or(Micros(traffic_end.0 / REWIND_DIVISOR)).rounded()
+pub fn rewind_time(history: &dyn DynHistory) -> Micros {
+    history.rewind_time().unwrap_or(Micros(history.end().0 / REWIND_DIVISOR)).rounded()
 }
 
 /// Returns a run's marks in time order.

@@ -88,6 +88,11 @@ pub trait ServiceLab: Clone + Debug + Send + Sync + 'static {
         offers::standard(run, selection)
     }
 
+    /// Returns the best time for a fault. See [`hb_sim::World::rewind_time`].
+    fn rewind_time(&self) -> Option<Micros> {
+        None
+    }
+
     /// Returns a metric's value at the end of the run, or `None` if it is undefined.
     fn metric(world: &ServiceWorld<Self>, metric: Self::Metric) -> Option<f64>;
 }

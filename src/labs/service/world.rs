@@ -216,6 +216,10 @@ impl<L: ServiceLab> World for ServiceWorld<L> {
         L::offers(self, run, selection)
     }
 
+    fn rewind_time(history: &History<Self>) -> Option<Micros> {
+        history.last().params.rewind_time()
+    }
+
     fn describe(&self, event: &Event) -> String {
         if let Event::Fault(fault) = event
             && let Some(sentence) = self.params.describe_fault(fault)

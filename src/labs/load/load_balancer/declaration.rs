@@ -18,7 +18,6 @@ pub static LAB: Lab = Lab {
         params::REPORTS.id(),
     ],
     inline_overrides: &[ParameterOverride::new(params::SLOW, "Slowdown of Server D", (1, 10))],
-    traffic_end: |config| config.get(params::LENGTH),
     scenarios: SCENARIOS,
     symptoms: SYMPTOMS,
     references: REFERENCES,

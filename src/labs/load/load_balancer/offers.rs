@@ -97,7 +97,6 @@ mod tests {
 
     #[test]
     fn a_rewind_leaves_most_of_the_traffic_to_come() {
-        let link = "length=400ms";
-        assert_eq!(rewind_time(&parse_run(link), &simulate(link)), Micros::from_millis(100));
+        assert_eq!(rewind_time(&simulate("length=400ms")), Micros::from_millis(100));
     }
 }

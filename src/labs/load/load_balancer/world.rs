@@ -6,6 +6,7 @@ use hb_service_sim::{
     OutlierEjection, Scope, Service, Stats, Step, Traffic, Warmup, Workload,
 };
 use hb_sim::prose::capitalize;
+use hb_sim::timeline::REWIND_DIVISOR;
 use hb_sim::{ActionTarget, Config, Explanation, History, Lab, Micros, Offer, Property, Run, cast};
 
 use super::explanation::name;
@@ -194,6 +195,11 @@ impl ServiceLab for LoadBalancer {
 
     fn offers(world: &ServiceWorld<Self>, run: &Run, selection: ActionTarget) -> Vec<Offer> {
         super::offers::offers(world, run, selection)
+    }
+
+    fn rewind_time(&self) -> Option<Micros> {
+        // A run can go on long after its traffic has stopped.
+        Some(Micros(self.config.get(params::LENGTH).0 / REWIND_DIVISOR))
     }
 
     fn metric(world: &ServiceWorld<Self>, metric: Metric) -> Option<f64> {

@@ -131,10 +131,7 @@ fn button(playback: Playback, offer: Offer) -> impl IntoView {
 /// At the end of a run, offers to go back to where a fault can still change the result.
 #[component]
 fn Rewind(playback: Playback, target: ActionTarget) -> impl IntoView {
-    let earlier = move || {
-        let history = playback.history_handle.get();
-        rewind_time(&playback.spec(), history.inner.as_ref())
-    };
+    let earlier = move || rewind_time(playback.history_handle.read().inner.as_ref());
     let is_offered = move || {
         let acts_then = || {
             playback.offers(earlier(), target).iter().any(|offer| offer.action(earlier()).is_some())
