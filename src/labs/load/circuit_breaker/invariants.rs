@@ -18,7 +18,8 @@ pub(super) const ALL: &[Property<Store>] = &[
         .tested_when(has_fault, "No service has had a fault."),
     Property::new(DATES_RETURN, "Delivery dates return")
         .description(
-            "After delivery recovers, at most 100 calls (one second’s worth) are rejected.",
+            "After delivery recovers, at most 100 calls (one second’s worth) are rejected while \
+             product is healthy.",
         )
         .check(dates_return)
         .tested_when(

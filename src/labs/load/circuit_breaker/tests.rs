@@ -116,3 +116,11 @@ fn a_crash_is_logged_before_the_opening_that_it_causes() {
         assert!(position("Delivery crashes") < position("opens its circuit breaker"), "{crash}");
     }
 }
+
+#[test]
+fn rejecting_calls_to_a_crashed_product_is_not_needless() {
+    let run = "breaker=on;breaker-on=product;open-for=3s;outage=300ms;length=4s;do=1900ms:crash:n2";
+
+    assert_eq!(metric(run, Metric::Needless), 0);
+    assert_eq!(violations(&format!("{run},3s:restart:n2")), ["dates-return"]);
+}

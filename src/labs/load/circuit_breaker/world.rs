@@ -163,17 +163,21 @@ pub(super) fn failure_mode(recording: &Recording, tier: Tier, at: Micros) -> Opt
 }
 
 /// Returns the periods up to `at` in which delivery was healthy after a fault, whether scheduled or
-/// injected. One that hasn't ended lasts until [`Micros::END`].
-fn recoveries(recording: &Recording, at: Micros) -> Vec<Range<Micros>> {
+/// injected, and so were `others`. One that hasn't ended lasts until [`Micros::END`].
+fn recoveries(recording: &Recording, others: &[Tier], at: Micros) -> Vec<Range<Micros>> {
     let mut periods: Vec<Range<Micros>> = Vec::new();
+    let mut has_delivery_failed = false;
     let mut was_failing = false;
 
     let events = recording.events_until(at).iter();
     for event in events.filter(|event| matches!(event.change, Change::Fault(_))) {
-        let is_failing = failure_mode(recording, DELIVERY, event.at).is_some();
+        let has_fault = |tier: &Tier| failure_mode(recording, *tier, event.at).is_some();
+        let is_failing = has_fault(&DELIVERY) || others.iter().any(has_fault);
+        has_delivery_failed |= has_fault(&DELIVERY);
+
         if is_failing && let Some(last) = periods.last_mut() {
             last.end = last.end.min(event.at);
-        } else if was_failing && !is_failing {
+        } else if has_delivery_failed && was_failing && !is_failing {
             periods.push(event.at..Micros::END);
         }
         was_failing = is_failing;
@@ -183,7 +187,7 @@ fn recoveries(recording: &Recording, at: Micros) -> Vec<Range<Micros>> {
 
 /// Returns whether delivery has had a fault, and is healthy at `at`.
 pub(super) fn has_recovered(recording: &Recording, at: Micros) -> bool {
-    recoveries(recording, at).last().is_some_and(|period| period.end == Micros::END)
+    recoveries(recording, &[], at).last().is_some_and(|period| period.end == Micros::END)
 }
 
 /// Returns the states that `caller`'s breaker has entered by `at`, latest first. A crash gives
@@ -251,10 +255,11 @@ pub(super) fn timeouts(store: &Store) -> u64 {
     failures(store, Micros::ZERO..Micros::END, &[Failure::Timeout])
 }
 
-/// Counts the calls that were rejected after delivery had recovered.
+/// Counts the calls that were rejected after delivery had recovered, except while product had a
+/// fault, when web was right to reject them.
 pub(super) fn needless_rejections(store: &Store) -> u64 {
     let reasons = [Failure::BreakerOpen, Failure::BulkheadFull];
-    let periods = recoveries(store.recording(), store.now());
+    let periods = recoveries(store.recording(), &[PRODUCT], store.now());
     periods.into_iter().map(|period| failures(store, period, &reasons)).sum()
 }
 
