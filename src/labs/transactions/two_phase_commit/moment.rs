@@ -217,7 +217,7 @@ impl Pasts {
 
         let Some((past, note)) = self.get_mut(event.node).zip(event.note.as_ref()) else { return };
         let (outcome, reason) = match &note.kind {
-            NoteKind::Finished(outcome, reason)
+            NoteKind::Finished(outcome, reason, _)
             | NoteKind::FinishedAsBackup(outcome, reason, _) => (Some(*outcome), reason),
             NoteKind::ForcedWrite(record, reason) => (record.outcome(), reason),
             other => return past.record_note(other),

@@ -93,12 +93,10 @@ impl Note {
             }
             NoteKind::VotedNo => "can’t commit, so it rolls back and votes no".to_owned(),
             NoteKind::PreCommitted => "has flushed “pre-committed” and acknowledges".to_owned(),
-            NoteKind::Finished(outcome, reason) => {
-                format!(
-                    "{}{} and releases {row}",
-                    reason_prefix(reason, params),
-                    outcome_verb(*outcome)
-                )
+            NoteKind::Finished(outcome, reason, had_lock) => {
+                let prefix = reason_prefix(reason, params);
+                let lock = if *had_lock { " and releases" } else { "; it never locked" };
+                format!("{prefix}{}{lock} {row}", outcome_verb(*outcome))
             }
             NoteKind::FinishedAsBackup(outcome, reason, peers) => format!(
                 "{}{}, releases {row}, and notifies {}",

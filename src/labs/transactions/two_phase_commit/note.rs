@@ -65,8 +65,9 @@ pub enum NoteKind {
     VotedNo,
     /// The participant is now pre-committed.
     PreCommitted,
-    /// The transaction finished on this node.
-    Finished(Decision, Reason),
+    /// The transaction finished on this node. The flag says whether it had locked its row. Exports
+    /// omit it, because earlier notes have the lock state.
+    Finished(Decision, Reason, #[serde(skip)] bool),
     /// The backup coordinator finished the transaction and notified these nodes.
     FinishedAsBackup(Decision, Reason, Vec<NodeId>),
     /// The node received the opposite of the outcome it already applied.

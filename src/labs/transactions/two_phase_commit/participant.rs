@@ -94,7 +94,7 @@ impl TwoPhaseCommit {
         if self.0.variant.acknowledges(outcome) {
             ctx.send(COORDINATOR, Message::Ack(node.state));
         }
-        NoteKind::Finished(outcome, reason)
+        NoteKind::Finished(outcome, reason, had_lock)
     }
 
     /// Applies an outcome that was received from any node or decided heuristically.
@@ -132,7 +132,7 @@ impl TwoPhaseCommit {
             if self.0.variant.acknowledges(outcome) {
                 ctx.send(COORDINATOR, Message::Ack(node.state));
             }
-            return NoteKind::Finished(outcome, reason);
+            return NoteKind::Finished(outcome, reason, node.locked);
         }
         let forced = self.0.variant.participant_forces(outcome);
         self.write_record(node, outcome.into(), forced, reason, ctx)

@@ -46,7 +46,7 @@ fn check_picture(sample: &CommitSample<'_>) {
 fn guessers(sample: &CommitSample<'_>) -> Vec<NodeId> {
     let guesses = sample.history.notes_until(sample.at).filter(|(_, note)| match &note.kind {
         NoteKind::ForcedWrite(_, reason)
-        | NoteKind::Finished(_, reason)
+        | NoteKind::Finished(_, reason, _)
         | NoteKind::FinishedAsBackup(_, reason, _) => {
             matches!(reason, Reason::Heuristic | Reason::Manual)
         }

@@ -497,3 +497,12 @@ fn voting_ends_when_the_coordinator_aborts() {
     assert_eq!(explanation.headline, "The order hasn’t finished yet.");
     assert_eq!(explanation.callout.unwrap(), "A vote didn’t arrive in time, so the order aborts.");
 }
+
+#[test]
+fn a_database_that_never_prepared_has_no_row_to_release() {
+    let run = "crash-at=0ms;timeout=40ms;delay=30ms;do=25ms:partition:n1,35ms:heal";
+    let transcript = simulate(run).transcript();
+
+    assert!(transcript.contains("rolls back; it never locked the stock row"), "{transcript}");
+    assert!(!transcript.contains("releases"), "{transcript}");
+}
