@@ -23,12 +23,28 @@ pub struct Scenario {
     pub pause_at: Option<Micros>,
     /// The visualization to show. Empty selects the first one.
     pub visualization: &'static str,
+    /// Whether the run is only a starting point, with nothing to see until the user acts.
+    pub is_hands_on: bool,
 }
 
 impl Scenario {
     /// Creates a scenario that uses the lab's defaults and opens at the end of the run.
     pub const fn new(id: &'static str, name: &'static str) -> Self {
-        Self { id, name, prompt: "", run: "", pause_at: None, visualization: "" }
+        Self {
+            id,
+            name,
+            prompt: "",
+            run: "",
+            pause_at: None,
+            visualization: "",
+            is_hands_on: false,
+        }
+    }
+
+    /// Marks the run as a starting point for the actions in its prompt.
+    #[must_use]
+    pub const fn hands_on(self) -> Self {
+        Self { is_hands_on: true, ..self }
     }
 
     /// Sets the visualization to show.

@@ -92,3 +92,20 @@ fn a_remote_reveals_the_outcome_from_a_slider() {
         session.find(".workbench.is-voting").await;
     });
 }
+
+#[test]
+fn a_hands_on_scenario_shows_its_instructions() {
+    browser().run_test(|session| async move {
+        lab::open_run(&session, "raft", "scenario=isolate").await;
+        session.find(".lab-prompt.is-hands-on").await;
+        session.click("[data-command=full-screen]").await;
+        session.find(".is-presenting [data-command=add-to-meeting]").await;
+
+        let has_prompt = "document.querySelector('.lab-prompt').checkVisibility()";
+        session.expect("the instructions are shown", has_prompt).await;
+        let has_leader = "document.querySelector('.workbench .scrubber').value !== '0'";
+        session.expect("the run isn't rewound to before the election", has_leader).await;
+        let cannot_ask = "document.querySelector('[data-command=ask]').hidden";
+        session.expect("there is nothing to ask about yet", cannot_ask).await;
+    });
+}

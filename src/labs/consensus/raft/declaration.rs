@@ -166,6 +166,7 @@ const SCENARIOS: &[Scenario] = &[
              see which server takes over. S1 restarts at 800 ms.",
         ),
     Scenario::new("isolate", "Isolate the leader")
+        .hands_on()
         .run("do=10ms:timeout:n3,60ms:write:n1;at=165ms")
         .prompt(
             "Select S1 to disconnect it, and again to write to it. Once the others elect a new \

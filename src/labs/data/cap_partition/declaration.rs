@@ -63,6 +63,7 @@ const SCENARIOS: &[Scenario] = &[
          $100: under All settings, change the merge strategy to keep all payments.",
     ),
     Scenario::new("manual", "Partition it yourself")
+        .hands_on()
         .run(
             "scripted=off;balance=900;north-east=up;west-east=up;rtt=10ms;timeout=20ms;\
              do=1ms:pay:n1,10ms:read:n3",

@@ -18,8 +18,9 @@ const DOES_NOT_FIT: &str =
 pub(crate) fn PresenterTools(guide: Guide, full_screen: FullScreen) -> impl IntoView {
     let playback = guide.playback;
     let is_presenter = Memo::new(move |_| full_screen.is_presenter());
+    let keeps_position = move || guide.is_predicting() || guide.awaits_action();
     Effect::new(move |_| {
-        if is_presenter.get() && playback.lab.has_timeline && !untrack(|| guide.is_predicting()) {
+        if is_presenter.get() && playback.lab.has_timeline && !untrack(keeps_position) {
             playback.pause_before_outcome();
         }
     });
@@ -27,7 +28,13 @@ pub(crate) fn PresenterTools(guide: Guide, full_screen: FullScreen) -> impl Into
     let ask = move |_| guide.ask_about_run();
     view! {
         <Show when=move || full_screen.is_minimal()>
-            <button type="button" class="lab-primary" data-command="ask" on:click=ask>
+            <button
+                type="button"
+                class="lab-primary"
+                data-command="ask"
+                hidden=move || guide.awaits_action()
+                on:click=ask
+            >
                 "Ask the room"
             </button>
             <AddToMeeting guide />

@@ -87,6 +87,16 @@ impl Guide {
         matches!(self.current.get(), Some(Step::Predict(_)))
     }
 
+    /// Returns whether the current step is a scenario that the user has to carry out.
+    fn is_hands_on(self) -> bool {
+        matches!(self.current.get(), Some(Step::Explore(scenario)) if scenario.is_hands_on)
+    }
+
+    /// Returns whether the run has no outcome to ask about until the user acts.
+    pub(super) fn awaits_action(self) -> bool {
+        self.is_hands_on() && !self.playback.has_acted()
+    }
+
     /// Pauses before the outcome and asks about it, using the run's prediction if it has one.
     pub(crate) fn ask_about_run(self) {
         let playback = self.playback;

@@ -25,7 +25,9 @@ pub(crate) fn ScenarioPrompt(guide: Guide) -> impl IntoView {
     };
 
     view! {
-        <p class="lab-prompt">{prompt}</p>
+        <p class="lab-prompt" class:is-hands-on=move || guide.is_hands_on()>
+            {prompt}
+        </p>
         <button
             type="button"
             data-command="own-run"
