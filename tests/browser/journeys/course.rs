@@ -167,6 +167,9 @@ fn a_remote_leads_a_whole_meeting() {
                 session.expect("the previous result is gone", is_alone).await;
             } else if follows_vote || label == "With a change" {
                 assert_eq!(label == "Answer", follows_vote);
+                if follows_vote {
+                    session.wait_for_text(".slide-question", "?").await;
+                }
                 session.wait_until("the result is shown", SHOWS_RESULT).await;
             } else if label.starts_with("Group exercise") {
                 session.wait_for_text(".presenter-timer", "left").await;

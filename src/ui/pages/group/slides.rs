@@ -89,7 +89,7 @@ fn content(deck: &Deck, index: usize) -> Option<Content> {
         Slide::Change(item, change) => Content {
             label: String::from(if change.ask.is_some() { "Answer" } else { "With a change" }),
             title: item_title(&item.subject, meeting),
-            body: block(&change.text),
+            body: (change.ask.as_ref().and_then(reminder), block(&change.text)).into_any(),
             notes: Some(item_notes(&item.subject)),
             scene: Some(change.scene.clone()),
         },
@@ -218,7 +218,10 @@ fn item(meeting: &Meeting, prompt: &Prompt, side: Side) -> Content {
         (_, Some(id)) => (interview_question(id, side), None),
         (Subject::Written(written), None) => match side {
             Side::Ask => (block(&written.script.ask), written.script.scene.clone()),
-            Side::Answer => (block(&written.script.answer), written.script.answer_scene.clone()),
+            Side::Answer => {
+                let body = (reminder(&written.script.ask), block(&written.script.answer));
+                (body.into_any(), written.script.answer_scene.clone())
+            }
         },
         (Subject::Chosen(topic), None) => chosen(meeting, *topic, side),
     };
@@ -273,11 +276,29 @@ fn interview_question(id: &str, side: Side) -> AnyView {
             };
             question.view(|question| match side {
                 Side::Ask => block(&question.prompt),
-                Side::Answer => block(&question.short),
+                Side::Answer => {
+                    (repeated(question.prompt.clone()), block(&question.short)).into_any()
+                }
             })
         })
     };
     content.into_any()
+}
+
+/// Repeats the question in `ask` without its setup, if it has one in bold.
+fn reminder(ask: &Markup) -> Option<AnyView> {
+    let questions = bold_questions(ask.as_str());
+    (!questions.is_empty()).then(|| repeated(Markup(Some(questions.join(" ")))))
+}
+
+fn bold_questions(html: &str) -> Vec<&str> {
+    let bold = html.split("<strong>").filter_map(|part| part.split_once("</strong>"));
+    bold.map(|(text, _)| text).filter(|text| text.contains('?')).collect()
+}
+
+/// Renders a question in small type, to go above its answer.
+fn repeated(markup: Markup) -> AnyView {
+    view! { <HtmlBlock markup class="slide-question" /> }.into_any()
 }
 
 fn block(markup: &Markup) -> AnyView {
@@ -305,4 +326,15 @@ fn SceneFigure(scene: LiveScene, plays_from: Option<String>) -> impl IntoView {
     let element = NodeRef::<Div>::new();
     mount_lab(element, scene.lab);
     view! { <div class="lab-frame slide-scene" node_ref=element inner_html=html></div> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::bold_questions;
+
+    #[test]
+    fn an_answer_repeats_only_the_question() {
+        let ask = "<p>A <strong>zone</strong> fails. <strong>Can the rest keep up?</strong></p>";
+        assert_eq!(bold_questions(ask), ["Can the rest keep up?"]);
+    }
 }
