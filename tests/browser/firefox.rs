@@ -1,4 +1,4 @@
-//! A smoke test in Firefox. `make test-firefox` and `make ci` install what it needs and run it.
+//! Smoke tests in Firefox. `make test-firefox` and `make ci` install what they need and run them.
 
 use crate::journeys::coding;
 use crate::support::session::browser;
@@ -18,5 +18,17 @@ fn labs_search_and_grading_work() {
         session.wait_for_text("[data-component=seats]", "Bottleneck").await;
         coding::open(&session, "/code/broadcast/").await;
         coding::run(&session, "nobody sent it").await;
+    });
+}
+
+#[test]
+#[ignore = "needs Firefox; run `make test-firefox`"]
+fn stats_below_a_scene_add_no_scrollbar() {
+    browser().in_firefox().run_test(|session| async move {
+        session.resize_window(500, 740).await;
+        session.open(&lab::page("raft")).await;
+
+        let fits = "document.querySelector('.workbench .lab-stage').scrollTopMax === 0";
+        session.expect("the stage doesn't scroll", fits).await;
     });
 }
