@@ -350,3 +350,15 @@ fn panel_summary_reflects_inline_controls() {
         lab.wait_until("the panel summary shows the new value", summary_matches).await;
     });
 }
+
+#[test]
+fn play_button_is_unfilled_while_the_lab_loads() {
+    const IS_UNFILLED: &str = "getComputedStyle(document.querySelector('[data-command=play]'))
+        .backgroundColor === 'rgba(0, 0, 0, 0)'";
+
+    browser().run_test(|session| async move {
+        session.open("/lab/raft/").await;
+        session.execute("document.querySelector('.lab-mount').removeAttribute('data-ready')").await;
+        session.wait_until("the muted label has no accent behind it", IS_UNFILLED).await;
+    });
+}
