@@ -95,3 +95,15 @@ fn progress_persists() {
             .await;
     });
 }
+
+/// WebKit ignores a `text-decoration` shorthand that has a style, color, or thickness.
+#[test]
+fn current_section_is_underlined() {
+    const IS_UNDERLINED: &str = "getComputedStyle(document.querySelector('header a[aria-current]'))
+        .textDecorationLine === 'underline'";
+
+    browser().in_webkit().run_test(|session| async move {
+        session.open("/questions/").await;
+        session.expect("the current section is underlined", IS_UNDERLINED).await;
+    });
+}
