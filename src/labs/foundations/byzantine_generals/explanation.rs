@@ -80,10 +80,11 @@ const fn why_split(params: &Params, first: Decision, second: Decision) -> &'stat
 
 fn describe_agreement(params: &Params, first: Decision, others: &[General]) -> String {
     let others = Vec::from_iter(others.iter().copied().map(name));
+    let action = first.order.as_str();
     let suffix = match others.len() {
         0 => String::new(),
-        1 => format!("; so does {}", join_names(&others)),
-        _ => format!("; so do {}", join_names(&others)),
+        1 => format!("; {} also {action}s", join_names(&others)),
+        _ => format!("; {} also {action}", join_names(&others)),
     };
 
     let verdict = if params.is_safe() { "No lie can win here" } else { "No requirement is broken" };

@@ -127,3 +127,10 @@ fn a_silent_traitor_sends_no_messenger() {
         assert_eq!(scene.text_of("B-A/messenger").is_some(), is_sent, "{link}");
     }
 }
+
+#[test]
+fn lieutenants_who_agree_are_not_said_to_share_a_reason() {
+    let history = simulate("scenario=accomplice;order=retreat");
+    let scene = draw(&history, history.end(), Canvas::Wide);
+    assert!(scene.description().contains("by default, retreats; C also retreats."));
+}
