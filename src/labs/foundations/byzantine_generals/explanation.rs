@@ -68,6 +68,8 @@ pub(super) fn describe_disagreement(params: &Params, first: Decision, second: De
 const fn why_split(params: &Params, first: Decision, second: Decision) -> &'static str {
     if params.rounds == 1 {
         "They split, because they never compare orders."
+    } else if params.signed && (first.has_both_orders() || second.has_both_orders()) {
+        "Holding both orders is a tie, so they split."
     } else if params.signed {
         "They hold different signed orders, so they split."
     } else if first.is_tie() && second.is_tie() {

@@ -46,6 +46,11 @@ impl Decision {
     pub const fn is_tie(self) -> bool {
         self.attack == self.retreat
     }
+
+    /// Returns whether each order had some support.
+    pub(super) const fn has_both_orders(self) -> bool {
+        self.attack > 0 && self.retreat > 0
+    }
 }
 
 /// A complete execution of the algorithm.

@@ -134,3 +134,8 @@ fn lieutenants_who_agree_are_not_said_to_share_a_reason() {
     let scene = draw(&history, history.end(), Canvas::Wide);
     assert!(scene.description().contains("by default, retreats; C also retreats."));
 }
+
+#[test]
+fn a_signed_split_says_why_the_majority_of_reports_loses() {
+    assert!(final_text("scenario=accomplice", "callout").starts_with("Holding both orders"));
+}
