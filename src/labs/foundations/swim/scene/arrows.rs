@@ -7,7 +7,7 @@ use hb_sim::protocol::{DropReason, NodeId, Status};
 use super::layout::Layout;
 use super::{ACK, GOSSIP, PING, crosses};
 use crate::swim::focus::Hop;
-use crate::swim::membership::Health;
+use crate::swim::membership::{Entry, Health};
 use crate::swim::moment::Moment;
 use crate::swim::narration::Letter;
 
@@ -142,9 +142,14 @@ impl Arrows<'_> {
     /// with one of `texts` that clears the arrows.
     fn gossip(&mut self, origin: NodeId, health: Health, texts: &[String]) {
         let moment = self.moment;
+
+        // News from before the target's restart has nothing to do with a later probe.
+        let generation = moment.focus.failure().map_or(0, |failure| failure.verdict.generation);
+        let is_relevant = |entry: Entry| entry.health == health && entry.generation >= generation;
+
         let mut labels = Vec::new();
         for member in moment.members().filter(|member| *member != moment.target) {
-            let change = moment.focus.change(member).filter(|change| change.entry.health == health);
+            let change = moment.focus.change(member).filter(|change| is_relevant(change.entry));
             let Some(source) = change.and_then(|change| change.source) else { continue };
 
             // Secondhand news across the ring would cross the ping and its label.

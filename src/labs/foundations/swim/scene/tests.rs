@@ -174,3 +174,13 @@ fn every_member_is_named_on_a_phone() {
         }
     }
 }
+
+#[test]
+fn gossip_from_before_a_restart_is_not_drawn_with_a_later_probe() {
+    // A tells F of D's crash at 2.2 s. B's probe of the restarted D fails at 21.3 s.
+    let link = "indirect-probes=0;suspicion=0ms;delay=100ms;loss=10%;at=end;\
+        do=1s:crash:n4,2242858us:drop:m20,15s:restart:n4,19671429us:partition-out:n4.n6";
+
+    assert_eq!(text(link, "ack").unwrap(), "Ack lost");
+    assert_eq!(text(link, "gossip/6"), None);
+}
