@@ -159,6 +159,12 @@ impl Bank {
         self.replicas.into_iter().map(Account::balance).find(|balance| possible.contains(balance))
     }
 
+    /// Returns the true balance, counting a payment in doubt once every replica has it.
+    pub(super) fn settled_balance(&self) -> i64 {
+        let is_everywhere = |balance: &i64| self.replicas.map(Account::balance) == [*balance; 3];
+        self.balance_in_doubt().filter(is_everywhere).unwrap_or(self.true_balance)
+    }
+
     /// Returns the newest request at `site`.
     pub(super) fn latest_request(&self, site: Site) -> Option<&ClientRequest> {
         self.requests.iter().rfind(|request| request.site == site)

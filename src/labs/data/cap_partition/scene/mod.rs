@@ -137,7 +137,7 @@ impl Painter<'_> {
         let name = site.name();
         let bounds = self.layout.replica(site);
         let balance = self.bank.replicas[site.index()].balance();
-        let tone = if balance == self.bank.true_balance { CURRENT } else { Tone::Gray };
+        let tone = if balance == self.bank.settled_balance() { CURRENT } else { Tone::Gray };
         let actor = Actor::new(Icon::Component(Kind::Database), bounds, tone);
         self.scene.add(name, actor.value(format_dollars(balance)));
         self.scene.add(format!("{name}/name"), Label::name(name, bounds));

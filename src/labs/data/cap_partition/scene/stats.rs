@@ -29,7 +29,9 @@ pub fn stats(history: &History<Bank>, at: Micros) -> Vec<Stat> {
         count("Errors", errors)
     };
 
-    let balances = [bank.true_balance].into_iter().chain(bank.balance_in_doubt());
+    let settled = bank.settled_balance();
+    let in_doubt = bank.balance_in_doubt().filter(|balance| *balance != settled);
+    let balances = [settled].into_iter().chain(in_doubt);
     let balances: Vec<String> = balances.map(format_dollars).collect();
     vec![
         Stat::new("True balance", balances.join(" or "), CURRENT),

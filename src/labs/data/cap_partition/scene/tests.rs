@@ -80,3 +80,14 @@ fn the_clients_are_the_people_in_the_chapter() {
     assert_eq!(final_text("scenario=stale-read", "North/activity"), "Cleo reads");
     assert_eq!(final_text("scenario=stale-read", "East/activity"), "Ben reads");
 }
+
+#[test]
+fn the_balance_is_in_doubt_only_until_every_replica_has_the_payment() {
+    let history = simulate(
+        "write-quorum=majority;timeout=10ms;north-east=up;west-east=up;rtt=10ms;balance=900;\
+         scripted=off;do=1ms:pay:n3,10ms:isolate:n3,50ms:heal",
+    );
+
+    assert_eq!(stats(&history, Micros::from_millis(40))[0].value, "$900 or $700");
+    assert_eq!(stats(&history, history.end())[0].value, "$700");
+}
