@@ -31,16 +31,16 @@ const STYLES: [&str; 4] =
 /// What a lesson needs.
 const LESSON: Code = Code::Lab(&["lesson"]);
 /// The limit for a lesson that isn't in [`BUDGETS`]. The largest use the service simulator.
-const LESSON_KILOBYTES: usize = 1_040;
+const LESSON_KILOBYTES: usize = 985;
 
 /// Each is a few percent over the size of a release build.
 const BUDGETS: [Budget<'static>; 7] = [
-    Budget { page: "", code: Code::Lab(&[]), kilobytes: 610 },
+    Budget { page: "", code: Code::Lab(&[]), kilobytes: 595 },
     Budget { page: "chapter/time-and-clocks", code: Code::Page(&[]), kilobytes: 695 },
     Budget { page: "questions", code: Code::Page(&["questions"]), kilobytes: 735 },
-    Budget { page: "lesson/quorum", code: LESSON, kilobytes: 790 },
+    Budget { page: "lesson/quorum", code: LESSON, kilobytes: 775 },
     // This lab has an SQL parser.
-    Budget { page: "lesson/isolation", code: LESSON, kilobytes: 1_410 },
+    Budget { page: "lesson/isolation", code: LESSON, kilobytes: 1_380 },
     Budget { page: "lab/quorum", code: Code::Lab(&["workbench"]), kilobytes: 1_180 },
     Budget { page: "design/ticket-sale", code: Code::Lab(&[]), kilobytes: 1_695 },
 ];
