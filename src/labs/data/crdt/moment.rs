@@ -25,6 +25,8 @@ pub struct Attempt {
     /// Consecutive increments are added up, and so are consecutive decrements.
     pub edit: Edit,
     pub is_accepted: bool,
+    /// Whether the phone has merged a message since, so that its next edit starts a new sum.
+    has_merged: bool,
 }
 
 /// A message that has been merged.
@@ -59,6 +61,10 @@ impl Moment {
         let is_duplicate = event.kind == EventKind::Redelivered;
         let link = |merge: &Merge| (merge.message.from, merge.message.to);
         for merge in &event.merges {
+            if let Some(Some(attempt)) = self.attempts.get_mut(merge.message.to) {
+                attempt.has_merged = true;
+            }
+
             self.deliveries.retain(|earlier| {
                 !earlier.is_duplicate && (is_duplicate || link(&earlier.merge) != link(merge))
             });
@@ -72,12 +78,12 @@ impl Moment {
 
         let edit = match (&latest, edit) {
             (
-                Some(Attempt { edit: Edit::Increment(sum), is_accepted: true }),
+                Some(Attempt { edit: Edit::Increment(sum), is_accepted: true, has_merged: false }),
                 Edit::Increment(delta),
             ) if is_accepted && sum.signum() == delta.signum() => Edit::Increment(sum + delta),
             _ => edit.clone(),
         };
-        *latest = Some(Attempt { edit, is_accepted });
+        *latest = Some(Attempt { edit, is_accepted, has_merged: false });
     }
 
     /// Returns whether all phones show the same value.

@@ -93,3 +93,10 @@ fn a_narrow_label_keeps_the_typed_words() {
     let scene = final_scene("scenario=text;do=10ms:line,30ms:type:n2:2");
     assert_eq!(scene.text_of("B/edit").unwrap(), "“and jam”");
 }
+
+#[test]
+fn edits_are_not_added_up_across_a_merge() {
+    let edit = |link| final_scene(link).text_of("B/edit").unwrap();
+    assert_eq!(edit("scenario=likes;do=10ms:add:n2:2,30ms:add:n2:3"), "+5 likes");
+    assert_eq!(edit("scenario=likes;do=10ms:add:n2:2,20ms:add:n1:1,30ms:add:n2:3"), "+3 likes");
+}
