@@ -386,7 +386,9 @@ impl Moment {
         let lease = client.lease.filter(|lease| lease.token == token);
         let is_late = lease.is_none_or(|lease| lease.state(at) == LeaseState::Expired);
         let trip = at.minus(envelope.sent);
-        if trip >= NOTABLE_DELAY {
+        // Copies of a write share one delay, which ends with the first of them.
+        let has_delay = self.steps.iter().any(|step| step.is_stall() && step.at == envelope.sent);
+        if trip >= NOTABLE_DELAY && !has_delay {
             self.push(envelope.sent, envelope.from, Activity::Delay(trip));
         }
         self.push(at, envelope.from, Activity::Write(Write { token, read, amount, is_late }, fate));

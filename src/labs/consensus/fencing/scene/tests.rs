@@ -126,3 +126,10 @@ fn the_headline_names_the_accounts_that_are_not_shown() {
     let headline = explanation_of("scenario=paused-holder;at=end").headline;
     assert!(headline.ends_with("The fenced and versioned accounts lost nothing."), "{headline}");
 }
+
+#[test]
+fn copies_of_a_write_do_not_lengthen_its_delay() {
+    let link = "scenario=delayed-write;do=204500us:delay:m5:14s,500002us:duplicate:m5,\
+                12010002us:duplicate:m7;at=end";
+    assert_eq!(text(link, "Ana/stall/0").unwrap(), "delayed 14 s");
+}
