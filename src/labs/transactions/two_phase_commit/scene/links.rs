@@ -1,7 +1,7 @@
 //! The network: the messages that mattered, and any partition.
 
 use hb_diagram::scene::{self, Canvas, Label, Link, Partition, Pill, Point, Tone};
-use hb_sim::protocol::Transit;
+use hb_sim::protocol::{Status, Transit};
 
 use super::layout::PARTITION_POSITION;
 use super::{Painter, wording};
@@ -87,7 +87,8 @@ impl Painter<'_> {
 
         let are_blocked = left.stage == Stage::Blocked && right.stage == Stage::Blocked;
         let has_asked = left.past.asked_in_vain.contains(&right.id);
-        if !are_blocked || !has_asked || self.layout.canvas == Canvas::Narrow {
+        let are_up = left.status == Status::Up && right.status == Status::Up;
+        if !are_blocked || !are_up || !has_asked || self.layout.canvas == Canvas::Narrow {
             return;
         }
 

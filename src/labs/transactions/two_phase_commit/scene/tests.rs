@@ -105,3 +105,13 @@ fn a_lock_that_a_crash_ends_stops_counting() {
     let history = simulate("scenario=commit;do=42ms:crash:n2");
     assert_eq!(stats(&history, history.end()).pop().unwrap().value, "35 ms");
 }
+
+#[test]
+fn a_crashed_database_asks_nobody() {
+    let history = simulate("scenario=in-doubt;do=250ms:crash:n3");
+    let inquiry = |millis| {
+        draw(&history, Micros::from_millis(millis), Canvas::Wide).text_of("3/outcome?/label")
+    };
+    assert!(inquiry(249).is_some());
+    assert_eq!(inquiry(251), None);
+}
