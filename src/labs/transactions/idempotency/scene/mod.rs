@@ -94,9 +94,16 @@ impl Painter<'_> {
     /// Draws the first attempt, and as many of the latest retries as fit.
     fn attempts(&mut self) {
         let attempts = &self.moment.attempts;
-        let hidden = attempts.len().saturating_sub(self.layout.slots);
-        let shown = attempts.iter().take(1).chain(attempts.iter().skip(1 + hidden));
-        for (slot, attempt) in shown.enumerate() {
+        let has_paid_again = account::payments(&self.moment.world).len() > 1;
+
+        let mut retries = Vec::from_iter(attempts.iter().skip(1));
+        while retries.len() >= self.layout.slots {
+            // A lost retry must not displace the one that paid again.
+            let lost = retries.iter().position(|retry| retry.request == Transit::Lost);
+            retries.remove(lost.filter(|_| has_paid_again).unwrap_or(0));
+        }
+
+        for (slot, attempt) in attempts.iter().take(1).chain(retries).enumerate() {
             self.request(slot, attempt);
             self.response(slot, attempt);
             self.message_targets(slot, attempt);

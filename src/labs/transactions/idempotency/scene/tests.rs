@@ -114,3 +114,11 @@ fn a_key_that_never_arrived_is_not_rolled_back() {
     let link = "key=attempt;store=atomic;crash=on;do=1ms:drop:m1;at=300ms";
     assert_eq!(text(link, "keys/0"), None);
 }
+
+#[test]
+fn a_lost_retry_does_not_hide_the_one_that_paid_again() {
+    let history = simulate("key=attempt;do=240001us:partition:n1");
+    let scene = draw(&history, history.end(), Canvas::Narrow);
+    assert!(scene.text_of("request/2").is_some());
+    assert_eq!(scene.text_of("request/3"), None);
+}
