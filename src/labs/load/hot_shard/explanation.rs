@@ -76,6 +76,12 @@ impl Outcome<'_> {
         );
 
         match self.finding {
+            Some(Finding::LostSubkey) if moment.shards.iter().any(|shard| shard.is_throttling) => {
+                format!(
+                    "Full queues throttle requests, and each hot read needs all {} subkeys.",
+                    moment.params.salt
+                )
+            }
             Some(Finding::LostSubkey) => format!(
                 "Each read of the hot key needs all {} subkeys, so a crashed shard fails them all.",
                 moment.params.salt

@@ -108,3 +108,9 @@ fn shards_that_could_carry_the_load_are_not_called_too_few() {
     let scene = last_scene("scenario=timestamps;strategy=range;shards=4;rate=11000");
     assert_eq!(scene.text_of("callout").unwrap(), "The newest keys fall in too few ranges.");
 }
+
+#[test]
+fn a_crashed_subkey_does_not_hide_an_overload() {
+    let link = "hot=100pct;rate=16000;writes=75pct;shards=20;salt=16;do=420001us:crash:n9";
+    assert!(last_scene(link).description().contains("Full queues throttle requests"));
+}
