@@ -81,7 +81,11 @@ impl Outcome {
             _ if !self.inactive.is_empty() => String::new(),
             Some(count) => format!(" after {}", count_of(count.into(), "message")),
             None if protocol.algorithm == Algorithm::Majority && self.active.len() == 1 => {
-                format!(" with a quorum ({} of {} nodes)", protocol.quorum, protocol.node_count())
+                format!(
+                    " with a quorum (at least {} of {} nodes)",
+                    protocol.quorum,
+                    protocol.node_count()
+                )
             }
             None => String::new(),
         }

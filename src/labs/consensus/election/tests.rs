@@ -214,7 +214,7 @@ fn random_timeouts_resolve_split_vote() {
 fn replaces_leader_that_crashes_at_end_of_run() {
     for (algorithm, expected) in [
         ("bully", "Node 4 is leader."),
-        ("majority", " is leader with a quorum (3 of 5 nodes)."),
+        ("majority", " is leader with a quorum (at least 3 of 5 nodes)."),
         ("ring;ring-repair=on", "Node 4 is leader."),
     ] {
         let text = format!("algorithm={algorithm};leader-timeout=200ms;do=9s:crash:n5;at=end");
