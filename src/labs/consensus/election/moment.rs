@@ -104,17 +104,21 @@ impl Moment {
         iter::successors(Some(start), next_hop).take(self.protocol().ring.len())
     }
 
+    /// Returns whether either node can reach the other. A node is linked to itself.
+    pub fn are_linked(&self, one: NodeId, other: NodeId) -> bool {
+        let network = self.world.network();
+        one == other || network.can_reach(one, other) || network.can_reach(other, one)
+    }
+
     /// Returns the nodes on each side of a partition, or all nodes as one side. The first side has
     /// node 1 and its neighbors.
     pub fn sides(&self) -> Vec<Vec<NodeId>> {
-        let network = self.world.network();
-        let are_linked =
-            |one, other| network.can_reach(one, other) || network.can_reach(other, one);
         let nodes = 1..=self.protocol().node_count();
         let (near, far): (Vec<NodeId>, Vec<NodeId>) =
-            nodes.clone().partition(|node| *node == 1 || are_linked(1, *node));
+            nodes.clone().partition(|node| self.are_linked(1, *node));
 
-        let is_bridged = near.iter().any(|one| far.iter().any(|other| are_linked(*one, *other)));
+        let is_bridged =
+            near.iter().any(|one| far.iter().any(|other| self.are_linked(*one, *other)));
         if far.is_empty() || is_bridged { vec![nodes.collect()] } else { vec![near, far] }
     }
 

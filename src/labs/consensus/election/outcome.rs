@@ -189,12 +189,14 @@ fn mandate(history: &History<Cluster<Election>>, moment: &Moment, leader: NodeId
     victory.unwrap_or(Mandate::Initial { is_heard_by_all })
 }
 
-/// Returns whether a vote can't be won, because no side has enough running nodes.
+/// Returns whether a vote can't be won, because no node is linked to enough running nodes.
 fn lacks_quorum(moment: &Moment) -> bool {
     let protocol = moment.protocol();
-    let is_too_small = |side: &Vec<NodeId>| {
-        let running = side.iter().filter(|node| moment.world.status(**node) == Status::Up);
-        running.count() < protocol.quorum
+    let has_too_few_voters = |candidate: NodeId| {
+        let voters = moment.members().filter(|(node, member)| {
+            member.status == Status::Up && moment.are_linked(candidate, *node)
+        });
+        voters.count() < protocol.quorum
     };
-    protocol.algorithm == Algorithm::Majority && moment.sides().iter().all(is_too_small)
+    protocol.algorithm == Algorithm::Majority && (1..=protocol.node_count()).all(has_too_few_voters)
 }

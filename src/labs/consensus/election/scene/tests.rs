@@ -100,3 +100,9 @@ fn a_bully_election_counts_its_messages() {
         assert_eq!(stats(&history, history.end())[2].value, count);
     }
 }
+
+#[test]
+fn a_three_way_partition_leaves_no_majority() {
+    let link = "scenario=split-brain;lease=on;do=0ms:partition:n1,1ms:partition:n2.n3;at=8s";
+    assert_eq!(text(link, "callout").unwrap(), "No candidate can get 3 votes.");
+}
