@@ -38,9 +38,9 @@ pub(super) fn draw(scene: &mut Scene, moment: &Moment<'_>, bounds: Rect) {
     if !moment.is_burst {
         let ends = [0.0, 1.0].map(|across| load.position((across, moment.capacity() / scale)));
         scene.add("chart/capacity", Mark::lines([ends], Tone::Ink).dashed());
-        let label = Label::note("service capacity", ends[1].offset(-4.0, -10.0)).align(Align::End);
+        let label = Label::note("normal capacity", ends[1].offset(-4.0, -10.0)).align(Align::End);
         if crosses(&load, label.bounds()) || crosses(&new, label.bounds()) {
-            titles.insert(0, "Load (dashed: capacity)");
+            titles.splice(..0, ["Load (dashed: normal capacity)", "Dashed: normal capacity"]);
         } else {
             scene.add("chart/capacity/name", label);
         }

@@ -107,7 +107,7 @@ fn the_arrow_to_the_queue_leaves_out_unsent_attempts() {
 fn the_load_does_not_strike_through_the_capacity_label() {
     let scene = last_scene("rate=200;capacity=300;attempts=2;length=5s");
     assert_eq!(scene.text_of("chart/capacity/name"), None);
-    assert_eq!(scene.text_of("chart/title").unwrap(), "Load (dashed: capacity)");
+    assert_eq!(scene.text_of("chart/title").unwrap(), "Load (dashed: normal capacity)");
 }
 
 #[test]
@@ -142,4 +142,10 @@ fn the_service_is_not_down_while_most_requests_succeed() {
          do=2700001us:crash:n2,5100001us:crash:n1,12200001us:restart:n1,15100002us:restart:n2",
     );
     assert!(scene.description().starts_with("Degraded: 130 of 200"));
+}
+
+#[test]
+fn the_capacity_line_does_not_claim_to_follow_faults() {
+    let scene = last_scene("rate=50;length=5s;do=3s:crash:n1");
+    assert_eq!(scene.text_of("chart/capacity/name").unwrap(), "normal capacity");
 }
