@@ -149,3 +149,13 @@ fn the_capacity_line_does_not_claim_to_follow_faults() {
     let scene = last_scene("rate=50;length=5s;do=3s:crash:n1");
     assert_eq!(scene.text_of("chart/capacity/name").unwrap(), "normal capacity");
 }
+
+#[test]
+fn a_bursts_errors_include_its_timeouts() {
+    let scene = last_scene(
+        "length=10s;backoff=1s;jitter=none;attempts=4;rate=0;burst=1000;drop-expired=on;\
+         fault-duration=10s;failure-mode=crash;do=7200ms:restart:n2",
+    );
+    assert_eq!(scene.text_of("successes/rate").unwrap(), "✓ 248 served");
+    assert_eq!(scene.text_of("failures/rate").unwrap(), "✗ 3,752 errors");
+}

@@ -44,6 +44,10 @@ pub(super) fn failures(moment: &Moment<'_>) -> Option<String> {
     } else if moment.is_shedding() {
         "rejected"
     } else {
+        // A burst shows totals, which should add up to its load.
+        if moment.is_burst {
+            errors += moment.timeouts();
+        }
         "errors"
     };
     (errors > 0).then(|| format!("✗ {}", flow(moment, errors, noun)))
