@@ -197,10 +197,10 @@ fn workers(moment: &Moment<'_>) -> Option<Finding> {
         Some(Finding::AllStuck)
     } else if product.is_exhausted() {
         Some(Finding::Exhausted)
-    } else if product.stuck > 0 {
-        Some(Finding::Blocking)
     } else if moment.queued > 0 {
         Some(Finding::Queueing)
+    } else if product.stuck > 0 {
+        Some(Finding::Blocking)
     } else {
         (delivery.failure == Some(FailureMode::Down)).then_some(Finding::FailsFast)
     }

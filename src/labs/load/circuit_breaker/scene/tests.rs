@@ -125,3 +125,9 @@ fn a_later_crash_does_not_hide_an_earlier_one() {
         last_scene("fault=down;do=500ms:crash:n2,1s:crash:n1,1500ms:restart:n1,2s:restart:n2");
     assert!(scene.description().contains("Earlier, web and product crashed."));
 }
+
+#[test]
+fn a_queue_at_a_slow_web_is_not_blamed_on_delivery() {
+    let scene = last_scene("timeout=2s;bulkhead=20;do=1500ms:slow:n2,2s:slow:n1");
+    assert!(scene.description().contains("Pages are waiting for a free worker."));
+}
