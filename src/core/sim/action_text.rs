@@ -6,8 +6,11 @@ use crate::{Action, ActionKind, ActionTarget, Run, join_names};
 pub fn describe_action(run: &Run, action: &Action) -> String {
     let kind = run.lab.action(action.kind);
 
+    // If the protocol chooses the acting node, the target may have no part in the action.
+    let is_rerouted = kind.is_some_and(|kind| kind.auto_routed && kind.recipients.is_none());
+
     let mut details = Vec::new();
-    if action.on != ActionTarget::World {
+    if action.on != ActionTarget::World && !is_rerouted {
         details.push(describe_target(run, action.on));
     }
     details.extend(kind.and_then(|kind| describe_amount(run, kind, action.amount)));

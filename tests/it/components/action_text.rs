@@ -17,7 +17,10 @@ fn describes_action_target_and_amount() {
 fn describes_node_amounts_by_name() {
     let run = Run::new(&hb_labs::raft::LAB);
     let members = Action { at: Micros(7), kind: "members", on: ActionTarget::Node(3), amount: 124 };
-    assert_eq!(describe_action(&run, &members), "Change members: S1, S1, S2, and S4");
+    assert_eq!(describe_action(&run, &members), "Change members: S1, S2, and S4");
+
+    let transfer = Action { amount: 1, ..Action::on_node(7, "transfer", 1) };
+    assert_eq!(describe_action(&run, &transfer), "Transfer leadership: S1");
 }
 
 #[test]
