@@ -93,8 +93,8 @@ const REFERENCES: &[Reference] = &[
 /// All scenarios. The first is the default.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("in-doubt", "Coordinator crash").run("crash-at=30ms;restart-at=never").prompt(
-        "Every database votes yes. Checkout, the coordinator, logs “commit” and crashes before \
-         sending it. Change the crash time and watch when the locks are released.",
+        "If checkout, the coordinator, crashes at 30 ms, it has logged “commit” but hasn’t sent \
+         it. Change the crash time and watch when the locks are released.",
     ),
     Scenario::new("recovery", "Coordinator recovery").run("crash-at=30ms").prompt(
         "The same crash, but the coordinator restarts at 305 ms. See what it finds in its log and \

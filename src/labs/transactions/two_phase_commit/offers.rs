@@ -1,12 +1,13 @@
 //! What the reader can do to checkout, to a database, and to the order as a whole.
 
 use hb_sim::protocol::{Cluster, NodeId, Status, faults};
-use hb_sim::{ActionTarget, Offer, Run, offer};
+use hb_sim::{Action, ActionTarget, Micros, Offer, Run, offer};
 
 use super::TwoPhaseCommit;
 use super::declaration::{COMMIT_ACTION, ROLL_BACK, ROLL_BACK_ACTION, VOTE_NO_ACTION};
 use super::node::{COORDINATOR, Node, TxnState};
-use super::params::{NO_VOTER, NoVoter};
+use super::params::{CRASH_AT, NO_VOTER, NoVoter, Params};
+use super::protocol::SLACK;
 
 /// Returns the offers for a selection.
 pub(super) fn for_selection(
@@ -31,6 +32,7 @@ pub(super) fn for_selection(
     if !can_vote {
         offers.extend(database.and_then(|node| other_vote(run, node.id)));
     }
+    offers.extend(database.and_then(|node| late_vote(run, node.id)));
     offers
 }
 
@@ -63,4 +65,21 @@ fn other_vote(run: &Run, database: NodeId) -> Option<Offer> {
         ("Replay, voting no", voter)
     };
     Some(Offer::rerun(NO_VOTER.id(), label, run.with(NO_VOTER, voter)))
+}
+
+/// Offers a run in which a database stalls, and votes just as the coordinator times out.
+///
+/// It leaves out the run's other faults, which could settle the order before the timeout.
+fn late_vote(run: &Run, database: NodeId) -> Option<Offer> {
+    let params = Params::new(&run.config);
+    let asked_at = if params.logs_participant_list() { params.flush_latency } else { Micros::ZERO };
+    let deadline = asked_at.plus(params.timeout).plus(SLACK);
+    let time_to_vote =
+        if params.is_read_only(database) { Micros::ZERO } else { params.flush_latency };
+
+    let pause = Action::on_node(0, faults::PAUSE.id, database);
+    let resume = Action { at: deadline.minus(time_to_vote), kind: faults::RESUME.id, ..pause };
+    let mut late = run.with(CRASH_AT, Micros::ZERO).with(NO_VOTER, NoVoter::None);
+    late.actions = vec![pause, resume];
+    (late != *run).then(|| Offer::rerun(CRASH_AT.id(), "Replay, voting late", late))
 }

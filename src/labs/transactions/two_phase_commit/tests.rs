@@ -392,6 +392,24 @@ fn a_database_is_offered_only_what_its_stage_allows() {
 }
 
 #[test]
+fn a_late_vote_aborts_the_order() {
+    let payment = ActionTarget::Node(3);
+    for (settings, resume_at) in [
+        ("protocol=presumed-abort", "95100us"),
+        ("protocol=presumed-commit", "100100us"),
+        ("read-only=2", "100100us"),
+    ] {
+        let blocked = parse_run(&format!("scenario=in-doubt;{settings}"));
+        let late = format!(
+            "scenario=commit;restart-at=never;{settings};do=0ms:pause:n3,{resume_at}:resume:n3"
+        );
+
+        assert_eq!(accept(&blocked, payment, "Replay, voting late"), parse_run(&late));
+        assert_eq!(decisions(&simulate(&late))[0].map(|(_, outcome)| outcome), ABORT);
+    }
+}
+
+#[test]
 fn a_blocked_run_offers_both_ways_out() {
     for label in ["Restart checkout", "Force one rollback"] {
         let run = accept(&parse_run("scenario=in-doubt;at=end"), ActionTarget::World, label);
