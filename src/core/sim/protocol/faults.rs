@@ -51,8 +51,9 @@ pub const PARTITION: ActionKind = ActionKind::new("partition", "Partition", Targ
     .help("Blocks all messages between these nodes and the rest.");
 /// Blocks only the messages from a set of nodes to the rest.
 pub const PARTITION_OUT: ActionKind =
-    ActionKind::new("partition-out", "One-way partition", TargetKind::Nodes)
-        .help("Blocks messages from these nodes to the rest. The reverse direction still works.");
+    ActionKind::new("partition-out", "One-way partition to the rest", TargetKind::Nodes).help(
+        "Blocks messages from a set of nodes to the rest. The reverse direction still works.",
+    );
 /// Blocks one direction of a link.
 pub const CUT: ActionKind = ActionKind::new("cut", "Block link", TargetKind::Link)
     .help("Blocks messages from the first node to the second. The reverse direction still works.");

@@ -12,7 +12,11 @@ const USUAL_VICTIM: NodeId = 4;
 /// Returns the offers for a selection.
 pub(super) fn of(run: &Run, selection: ActionTarget) -> Vec<Offer> {
     if selection != ActionTarget::World {
-        return offer::standard(run, selection);
+        let mut offers = offer::standard(run, selection);
+        if let ActionTarget::Node(member) = selection {
+            offers.push(block_incoming(run, member));
+        }
+        return offers;
     }
 
     let members = run.config.get(MEMBERS);
@@ -27,12 +31,30 @@ pub(super) fn of(run: &Run, selection: ActionTarget) -> Vec<Offer> {
     ]
 }
 
+/// Offers a one-way partition in which a member can send, but receives nothing.
+fn block_incoming(run: &Run, member: NodeId) -> Offer {
+    let others = (1..=run.config.get(MEMBERS)).filter(|other| *other != member);
+    let senders = others.fold(0_u64, |set, other| set | (1_u64 << (other - 1)));
+    Offer::act(&faults::PARTITION_OUT, ActionTarget::Nodes(senders)).labeled("Block incoming")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::swim::Swim;
 
     hb_test_support::lab_helpers!(hb_sim::protocol::Cluster<Swim>);
+
+    #[test]
+    fn blocking_incoming_messages_cuts_off_every_other_sender() {
+        let member = ActionTarget::Node(2);
+        let run =
+            hb_test_support::accept(&parse_run("members=4;do=;at=1s"), member, "Block incoming");
+
+        assert_eq!(run.actions[0].kind, faults::PARTITION_OUT.id);
+        assert_eq!(run.actions[0].on, ActionTarget::Nodes(0b1101));
+        assert!(hb_test_support::labels(&run, member).contains(&"Reconnect".to_owned()));
+    }
 
     #[test]
     fn a_small_group_offers_a_member_that_exists() {
