@@ -184,3 +184,12 @@ fn gossip_from_before_a_restart_is_not_drawn_with_a_later_probe() {
     assert_eq!(text(link, "ack").unwrap(), "Ack lost");
     assert_eq!(text(link, "gossip/6"), None);
 }
+
+#[test]
+fn a_target_that_is_listed_dead_is_marked_like_any_other_member() {
+    let history = simulate("do=1s:crash:n4,1495ms:partition-out:n1.n2.n3.n4.n5");
+    let moment = Moment::new(&history, history.end());
+    let (lines, _) = wording::condition(&moment, moment.target).unwrap();
+
+    assert_eq!(lines, ["✗ Listed dead"]);
+}

@@ -19,6 +19,7 @@ pub(super) fn condition(
 ) -> Option<(&'static [&'static str], Tone)> {
     let is_target = member == moment.target;
     let is_sparse = moment.world.members().len() <= MAX_SPARSE_MEMBERS;
+    let is_listed_dead = observer::falsely_dead(&moment.world).any(|victim| victim == member);
     match (moment.world.status(member), moment.has_left(member)) {
         (Status::Crashed, _) => Some((&["Crashed"], Tone::Gray)),
         (Status::Paused, _) => Some((&["Paused"], Tone::Gray)),
@@ -26,10 +27,8 @@ pub(super) fn condition(
             Some((&["✗ Alive,", "but evicted"], Tone::Red))
         }
         (Status::Up, true) => Some((&["✗ Evicted"], Tone::Red)),
-        (Status::Up, false) if is_target => Some((&["✓ Alive"], Tone::Green)),
-        (Status::Up, false) => observer::falsely_dead(&moment.world)
-            .any(|victim| victim == member)
-            .then_some((&["✗ Listed dead"], Tone::Red)),
+        (Status::Up, false) if is_listed_dead => Some((&["✗ Listed dead"], Tone::Red)),
+        (Status::Up, false) => is_target.then_some((&["✓ Alive"], Tone::Green)),
     }
 }
 
