@@ -8,7 +8,8 @@ use super::{HotShard, scene};
 /// Returns the scene, the charts, and the trace.
 pub fn views() -> Views {
     Views::for_service::<HotShard>([
-        service::scene_with_pin("Shards", scene::draw_pinned, scene::stats, scene::hides_shards),
+        service::scene_with_pin("Shards", scene::draw_pinned, scene::stats, scene::hides_shards)
+            .with_hint("Select a shard to act on it."),
         service::charts::<HotShard>("charts", "Charts", &[THROUGHPUT, LATENCY, QUEUE]),
         service::trace(),
     ])

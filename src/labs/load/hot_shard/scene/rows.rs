@@ -16,6 +16,8 @@ use crate::hot_shard::moment::{Moment, Shard, busiest};
 pub(super) const NARROW_ROWS: usize = 4;
 /// A bar ends at this multiple of the capacity, however high the load is.
 const MAX_LOAD: f64 = 1.5;
+/// The length of the arrow that shows that a load goes on past the end of its bar.
+const OFF_SCALE_ARROW_LENGTH: f64 = 11.0;
 /// Loads up to this multiple of the lightest count as similar, and share one band.
 const SIMILAR_LOAD_RATIO: f64 = 1.5;
 /// The distance from a row's bar up to the middle of the text above it.
@@ -301,6 +303,13 @@ impl Painter<'_> {
             let has_room = text_width(name) + 2.0 <= bounds.width();
             let cell = Cell::new(if has_room { name } else { "" }, bounds.expanded(-0.4), tone);
             self.scene.add(format!("{key}/{part}"), cell.filled());
+        }
+
+        if shard.load > MAX_LOAD {
+            let end = self.layout.bar(row, 0.0, MAX_LOAD).right_center();
+            let tip = end.offset(OFF_SCALE_ARROW_LENGTH, 0.0);
+            let shaft = Mark::lines([[end, end.toward(tip, 0.5)]], Tone::Red);
+            self.scene.add(format!("{key}/off-scale"), shaft.with_arrowhead(end, tip));
         }
     }
 }

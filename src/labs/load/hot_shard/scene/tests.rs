@@ -114,3 +114,10 @@ fn a_crashed_subkey_does_not_hide_an_overload() {
     let link = "hot=100pct;rate=16000;writes=75pct;shards=20;salt=16;do=420001us:crash:n9";
     assert!(last_scene(link).description().contains("Full queues throttle requests"));
 }
+
+#[test]
+fn a_bar_that_is_cut_short_ends_in_an_arrow() {
+    let has_arrow = |link| last_scene(link).text_of("shard/1/off-scale").is_some();
+    assert!(has_arrow("scenario=viral;hot=50%"));
+    assert!(!has_arrow("scenario=viral"));
+}
