@@ -128,8 +128,8 @@ fn figure_controls_and_drag_handles_work_by_keyboard() {
                     window.wanted = [...frame\
                         .querySelectorAll('.lab-key-controls :is(button, input, select), \
                         .drag-handle')]
-                        // The home page shows its sliders without step buttons.
-                        .filter(control => !control.matches('.demo .stepper'))
+                        // The home page's sliders, and those for N, W, and R, have no step buttons.
+                        .filter(control => !control.matches('.stepper') || control.checkVisibility())
                         .filter(control => \
                             control.closest('.scene-canvas')?.checkVisibility() ?? true);
                     frame.addEventListener('focusin', event => reached.add(event.target));
