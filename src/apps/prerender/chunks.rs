@@ -59,8 +59,8 @@ pub const PAGE_CHUNKS: ChunkConfig = ChunkConfig {
     },
 };
 
-/// Preloads the chunks of labs near the viewport, plus the workbench or lesson chunk. The
-/// bundle reports failures itself.
+/// Preloads the chunks of labs near the viewport, plus the lesson chunk, or the workbench and the
+/// lab's exports. The bundle reports failures itself.
 pub const LAB_CHUNKS: ChunkConfig = ChunkConfig {
     preload: || {
         format!(
@@ -69,7 +69,7 @@ pub const LAB_CHUNKS: ChunkConfig = ChunkConfig {
              [place.getAttribute(\"{LAB_ATTR}\"), \
              place.matches(\"[{LESSON_ATTR}]\") ? \"lesson\" : \
              place.matches(\"[{FIGURE_ATTR}], [{LAB_ATTR}={EDITOR}], [{LAB_ATTR}={EXERCISE}]\") \
-             ? \"\" : \"workbench\"])"
+             ? [] : [\"workbench\", \"exports-\" + place.getAttribute(\"{LAB_ATTR}\")]].flat())"
         )
     },
     on_failure: String::new,
@@ -305,7 +305,7 @@ mod tests {
         assert_eq!(fs::read(dir.join(name)).unwrap(), b"ring");
         assert!(script.contains("\nparts.__wasm_split_load_hash_ring = wrap"));
         assert!(script.contains("\nconst import1 = parts;\n"), "{script}");
-        assert!(!script.contains("import.meta") && !script.contains("export"));
+        assert!(!script.contains("import.meta") && !script.contains("export "));
         fs::remove_dir_all(dir).unwrap();
     }
 

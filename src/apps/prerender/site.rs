@@ -27,7 +27,7 @@ use crate::dependencies::Dependency;
 use crate::document::{Parts, Shell, with_meta};
 use crate::headers::headers;
 use crate::labs::RenderCache;
-use crate::offline::{BuildMode, editor_files, page_files};
+use crate::offline::{BuildMode, page_files, workbench_files};
 use crate::parallel::par_try_for_each;
 use crate::preview_images::PreviewImages;
 use crate::site_url::{SiteUrl, preview_tags, robots_txt};
@@ -264,7 +264,7 @@ impl Pages<'_> {
                 let mut files = data::files_for(&self.book, &head.path);
                 if let Some(bundles) = &self.site.bundles {
                     files.extend(page_files(&head.path, &bundles.page_chunks));
-                    files.extend(editor_files(html, &bundles.labs.chunks));
+                    files.extend(workbench_files(html, &bundles.labs.chunks));
                 }
                 (Some(files), Markup::default())
             }

@@ -6,6 +6,9 @@ use super::run::Run;
 use super::world::World;
 use serde::Serialize;
 
+/// Exports a run of one lab. Returns `None` if the lab doesn't support the format.
+pub type Exporter = fn(&Run, Format) -> Option<String>;
+
 /// An export format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {

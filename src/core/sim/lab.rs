@@ -7,7 +7,7 @@ use super::action::ActionKind;
 use super::batch::Batch;
 use super::config::Config;
 use super::declaration::{ParameterOverride, Reference, Scenario, Symptom};
-use super::export::{self, Format};
+use super::export::{self, Exporter, Format};
 use super::fact::FactInfo;
 use super::history::{DynHistory, History};
 use super::invariant::{CheckTiming, Property};
@@ -187,8 +187,8 @@ pub struct PropertyInfo {
 /// Type-erased functions for simulating a [`Lab`]'s runs.
 #[derive(Clone, Copy, Debug)]
 pub struct Engine {
-    /// Exports the run. Returns `None` if the lab doesn't support the format.
-    pub export: fn(&Run, Format) -> Option<String>,
+    /// Exports the run. A lab's chunk leaves this out, and the workbench loads it separately.
+    pub export: Exporter,
     /// All the metrics, including any that only grade questions and so aren't in [`Lab::metrics`].
     pub all_metrics: &'static [Choice],
     /// Returns the named metrics at the end of the run. See [`World::metric`].

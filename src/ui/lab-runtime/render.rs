@@ -15,7 +15,7 @@ use hb_components::layout::shell::WORKBENCH;
 use hb_components::layout::shell::WorkbenchRenderer;
 use hb_components::panels::batch_jobs::WorkerJobs;
 use hb_components::panels::compare::LabRenderer;
-use hb_components::panels::export::LabExists;
+use hb_components::panels::export::{Exports, LabExists};
 use hb_components::panels::guide::EmbeddedTasks;
 use hb_components::player::figure_config::Figure;
 #[cfg(feature = "ssr")]
@@ -30,8 +30,8 @@ use hb_labs::NAMES;
 pub enum Presentation {
     /// As an inline figure.
     Figure(Figure),
-    /// As a full workbench, with its tasks.
-    Workbench(WorkbenchRenderer, EmbeddedTasks),
+    /// As a full workbench, with its tasks and exports.
+    Workbench(WorkbenchRenderer, EmbeddedTasks, Exports),
     /// As a lesson, whose script takes the place of the run.
     Lesson(LessonRenderer),
 }
@@ -50,11 +50,12 @@ pub fn view(
 
     match presentation {
         Presentation::Figure(figure) => provide_context(figure),
-        Presentation::Workbench(workbench, tasks) => {
+        Presentation::Workbench(workbench, tasks, exports) => {
             let Playable { has_experiment, has_model_checker, .. } = playable;
             provide_context(WorkerJobs { has_experiment, has_model_checker });
             provide_context(workbench);
             provide_context(tasks);
+            provide_context(exports);
         }
         Presentation::Lesson(lesson) => return lesson(run, LabRenderer(render)),
     }
@@ -104,7 +105,8 @@ pub fn figure_html(lab: &str, run: &str, figure: Figure, page: &str, caption: &s
 #[cfg(feature = "ssr")]
 #[must_use]
 pub fn workbench_html(lab: &str, tasks: &str, page: &str, caption: &str) -> String {
-    let workbench = Presentation::Workbench(WORKBENCH, EmbeddedTasks(tasks.to_owned()));
+    let workbench =
+        Presentation::Workbench(WORKBENCH, EmbeddedTasks(tasks.to_owned()), Exports::default());
     render_to_string(page, || view_by_id(lab, "", workbench, caption_view(caption)))
 }
 
@@ -135,7 +137,8 @@ pub fn to_print_html(lab: &str, run: &str, figure: Figure, page: &str, caption: 
 pub fn still(lab: &str, run: &str) -> String {
     render_to_string("", || {
         provide_context(VisualizationOnly);
-        let workbench = Presentation::Workbench(WORKBENCH, EmbeddedTasks::default());
+        let workbench =
+            Presentation::Workbench(WORKBENCH, EmbeddedTasks::default(), Exports::default());
         view_by_id(lab, run, workbench, ().into_any())
     })
 }

@@ -30,6 +30,7 @@ use hb_components::hydrate::hydration::{
 use hb_components::hydrate::hydration_guard::{ELEMENT_COUNT_ATTR, is_unmodified};
 use hb_components::layout::lesson::LessonRenderer;
 use hb_components::layout::shell::WorkbenchRenderer;
+use hb_components::panels::export::Exports;
 use hb_components::panels::guide::EmbeddedTasks;
 use hb_components::panels::share::RequestedRun;
 use hb_components::player::figure_config::Figure;
@@ -41,6 +42,7 @@ use hb_components::site::load_status;
 use hb_lab_editors::OpenEditor;
 use hb_lab_views::{Editor, Playable};
 use hb_service_lab::Recording;
+use hb_sim::export::Exporter;
 use hb_sim::link;
 
 /// The workbench, loaded from its chunk.
@@ -91,6 +93,9 @@ pub type ChunkFuture<T> = Pin<Box<dyn Future<Output = Result<T, ChunkLoadError>>
 pub struct ChunkLoaders {
     /// Loads a lab by ID.
     pub lab: fn(String) -> ChunkFuture<Playable>,
+    /// Loads a lab's exports by its ID. They call into the lab's chunk and the workbench's, so both
+    /// must have loaded.
+    pub exports: fn(&'static str) -> ChunkFuture<Exporter>,
     /// Loads one of a lab's editors.
     pub lab_editor: fn(Editor) -> ChunkFuture<OpenEditor>,
     /// Loads the workbench that surrounds a full lab.
@@ -117,7 +122,7 @@ impl ChunkLoaders {
         }
     }
 
-    /// Loads the chunks a mount point needs, concurrently.
+    /// Loads the chunks a mount point needs.
     async fn load_for(self, mount: &HtmlElement) -> Result<Content, ChunkLoadError> {
         let id = attribute(mount, LAB_ATTR);
         if id == EDITOR {
@@ -146,7 +151,10 @@ impl ChunkLoaders {
             None => {
                 let (lab, workbench) = try_join(lab, (self.workbench)()).await?;
                 let tasks = EmbeddedTasks(attribute(mount, TASKS_ATTR));
-                Ok(Content::Lab(lab, Presentation::Workbench(workbench.renderer, tasks), None))
+                // This must come second, because it can call into both of those chunks.
+                let exports = Exports((self.exports)(lab.lab.id).await?);
+                let presentation = Presentation::Workbench(workbench.renderer, tasks, exports);
+                Ok(Content::Lab(lab, presentation, None))
             }
         }
     }

@@ -8,6 +8,7 @@ use hb_sim::link::file;
 use serde_json::json;
 
 use crate::support::lab::{Lab, NAME};
+use crate::support::sample_pages;
 use crate::support::session::{Session, browser};
 
 #[test]
@@ -216,6 +217,29 @@ fn service_simulations_match_native() {
             let run = hb_sim::link::decode_strict(labs::lab(name).unwrap(), settings).unwrap();
             let native = (run.lab.engine.export)(&run, hb_sim::Format::Json).unwrap();
             assert_eq!(session.eval_string("caught[0]").await, native, "{name}");
+        }
+    });
+}
+
+/// Each lab's exports are in a chunk of their own, which traps if it calls code that isn't loaded.
+#[test]
+fn labs_export_every_format_as_the_native_build_does() {
+    browser().with_script(CAPTURE_DOWNLOADS).run_test(|session| async move {
+        for lab in sample_pages::labs() {
+            let settings = format!("scenario={}", lab.scenarios[0].id);
+            let run = hb_sim::link::decode_strict(lab, &settings).unwrap();
+            crate::support::lab::open_run(&session, lab.id, &settings).await;
+            session.click(".lab-export > summary").await;
+
+            for format in hb_sim::Format::ALL {
+                let Some(native) = (lab.engine.export)(&run, format) else { continue };
+                let button = format!("[data-format={}] [data-command=download]", format.id());
+                session.click(&button).await;
+                session.wait_until("the run is exported", "caught.length > 0").await;
+
+                let exported = session.eval_string("caught.pop()").await;
+                assert_eq!(exported, native, "{}, {format:?}", lab.id);
+            }
         }
     });
 }

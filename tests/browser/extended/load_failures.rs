@@ -114,6 +114,15 @@ const PARTS: &[Part] = &[
         result: &[Find(".lab-mount[data-ready]")],
     },
     Part {
+        files: "/labs-exports-quorum",
+        name: "the lab",
+        page: "/about/",
+        work: &[],
+        request: &[Go("lab/quorum/")],
+        repeats_request: false,
+        result: &[Find(".lab-mount[data-ready]")],
+    },
+    Part {
         files: "/labs-key-counts",
         name: "this view",
         page: "/lab/hash-ring/",

@@ -166,7 +166,7 @@ fn release_adds_files_that_a_saved_page_now_needs() {
             for (const file of files) await cache.delete(file);
             return files.length > 0;
         })";
-        for name in ["labs-shared", "labs-workbench", "data/lab-raft"] {
+        for name in ["labs-shared", "labs-workbench", "labs-exports-raft", "data/lab-raft"] {
             assert_eq!(session.eval_with(forget, vec![json!(name)]).await, json!(true), "{name}");
         }
 
@@ -177,8 +177,8 @@ fn release_adds_files_that_a_saved_page_now_needs() {
 
         session.open("/lab/raft/").await;
         lab::expect_labs_interactive(&session, "/lab/raft/").await;
-        let has_data = "fetch(document.querySelector('meta[name=offline]').content)
-            .then(response => response.ok)";
+        let has_data = "Promise.all(document.querySelector('meta[name=offline]').content.split(' ')
+            .map(file => fetch(file))).then(responses => responses.every(response => response.ok))";
         assert_eq!(session.eval(has_data).await, json!(true));
     });
 }

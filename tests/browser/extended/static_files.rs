@@ -109,8 +109,9 @@ fn each_lab_is_in_exactly_one_chunk() {
     assert!((1..=CHUNK_GROUPS).contains(&shared_files), "{shared_files} shared files");
     assert_eq!(
         files.len(),
-        1 + labs::LABS.len() + EDITOR_CHUNKS.len() + other_chunks.len() + shared_files,
-        "expected the main file, one chunk per lab and editor, {other_chunks:?}, and shared files"
+        1 + 2 * labs::LABS.len() + EDITOR_CHUNKS.len() + other_chunks.len() + shared_files,
+        "expected the main file, two chunks per lab, one per editor, {other_chunks:?}, and \
+         shared files"
     );
 
     let chunk_containing = |marker: &str| {
@@ -129,11 +130,13 @@ fn each_lab_is_in_exactly_one_chunk() {
         groups.any(|group| scripts.iter().any(|(_, script)| script.contains(&group)))
     };
 
-    // The last string is from one of the SQL parser's errors.
+    // Isolation's string is from one of the SQL parser's errors.
     let markers = [
         ("editor", "Replace my design"),
         ("design-import", "list the keys in `keys.trace`"),
         ("exercise", "Back to my code"),
+        // These are the field names of a JSON export. A reference to a lab's `LAB` moves them.
+        ("workbench", "truncatedviolations"),
         ("isolation", "an SQL statement"),
     ];
     for (id, marker) in labs::LABS.iter().map(|lab| (lab.id, lab.about)).chain(markers) {

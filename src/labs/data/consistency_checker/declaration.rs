@@ -24,6 +24,10 @@ pub static LAB: Lab = Lab {
     )
 };
 
+/// The run from which [`Metric::ChangedOperations`] counts changes.
+pub(super) const LINEARIZABLE_RUN: &str =
+    "input=a:wx1:0-20,a:ry1:60-90,b:rx1:30-40,b:wy1:50-70,c:ry1:80-90,c:rx1:100-110";
+
 /// All scenarios. The first is the default for links.
 const SCENARIOS: &[Scenario] = &[
     Scenario::new("stale-read", "Missed write")
@@ -32,12 +36,10 @@ const SCENARIOS: &[Scenario] = &[
             "Ben’s write has completed, but Cleo still reads y = 0. Select her read to change its \
              result, or drag it left in the “Editor” view.",
         ),
-    Scenario::new("linearizable", "Linearizable history")
-        .run("input=a:wx1:0-20,a:ry1:60-90,b:rx1:30-40,b:wy1:50-70,c:ry1:80-90,c:rx1:100-110")
-        .prompt(
-            "Every operation has a linearization point: select the reads to find the only one that \
+    Scenario::new("linearizable", "Linearizable history").run(LINEARIZABLE_RUN).prompt(
+        "Every operation has a linearization point: select the reads to find the only one that \
              could also return 0.",
-        ),
+    ),
     Scenario::new("sequential", "Sequential only")
         .run(
             "input=a:wx1:0-20,a:ry0:60-90,b:rx1:30-40,b:wy1:50-70,c:ry0:80-90,c:rx0:100-110;\

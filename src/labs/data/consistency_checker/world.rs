@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::conflict::Conflict;
-use super::declaration::LAB;
+use super::declaration::{LAB, LINEARIZABLE_RUN};
 use super::explanation::verdict;
 use super::operation::{self, OpSet, Operation};
 use super::order::Model;
@@ -14,7 +14,7 @@ use super::outcome::Outcome;
 use super::{Metric, facts, invariants, params};
 use hb_sim::{
     Config, EventClass, Explanation, Fact, History, Importance, Lab, MS, Micros, Property, Queue,
-    Run, World, join_names,
+    World, join_names,
 };
 
 /// A history and how much of it has completed.
@@ -173,8 +173,8 @@ impl World for Checker {
                 violated.filter(|model| model.is_session_guarantee()).count() as f64
             }
             Metric::ChangedOperations => {
-                let example = Run::scenario(&LAB, "linearizable")?;
-                let original = operation::parse(example.config.input()).ok()?;
+                let example = LINEARIZABLE_RUN.strip_prefix("input=")?;
+                let original = operation::parse(example).ok()?;
                 operation::count_changes(&original, &world.operations) as f64
             }
         })

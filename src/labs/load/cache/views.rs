@@ -11,6 +11,6 @@ pub fn views() -> Views {
         service::charts::<Caching>("load", "Database load", charts::ALL),
         service::trace(),
         View::editor("policies", "Policy comparison", Editor::CachePolicies)
-            .without_controls(LAB.key_parameters),
+            .without_controls(const { LAB.key_parameters }),
     ])
 }

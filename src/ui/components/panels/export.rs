@@ -7,7 +7,7 @@ use super::share::{CopyLink, ShareMore};
 use crate::dom::browser;
 use crate::player::playback::Playback;
 use crate::site::history_handoff;
-use hb_sim::export::file_stem;
+use hb_sim::export::{Exporter, file_stem};
 use hb_sim::link::file;
 use hb_sim::{Format, Run};
 
@@ -15,20 +15,32 @@ use hb_sim::{Format, Run};
 #[derive(Clone, Copy, Debug)]
 pub struct LabExists(pub fn(&str) -> bool);
 
+/// Context that exports the lab's runs. In the browser, it comes from a chunk of its own, so that
+/// figures and lessons don't load it. The default uses the lab's engine.
+#[derive(Clone, Copy, Debug)]
+pub struct Exports(pub Exporter);
+
+impl Default for Exports {
+    fn default() -> Self {
+        Self(|run, format| (run.lab.engine.export)(run, format))
+    }
+}
+
 /// The menu for sharing, exporting, saving, and opening runs.
 #[component]
 pub fn ShareMenu(
     /// The playback state.
     playback: Playback,
 ) -> impl IntoView {
+    let Exports(export) = use_context().unwrap_or_default();
     let status = RwSignal::new(String::new());
 
     // Don't compute the available formats while the menu is closed.
     let open = RwSignal::new(false);
     let formats = move || {
-        available_formats(&playback.spec())
+        available_formats(&playback.spec(), export)
             .into_iter()
-            .map(|format| view! { <FormatItem playback format status /> })
+            .map(|format| view! { <FormatItem playback export format status /> })
             .collect_view()
     };
 
@@ -66,11 +78,11 @@ pub fn ShareMenu(
 }
 
 /// Returns the formats in which this run has something to export.
-fn available_formats(run: &Run) -> Vec<Format> {
+fn available_formats(run: &Run, export: Exporter) -> Vec<Format> {
     let is_available = |format: &Format| match format {
         // Every run has these, and they can be expensive to generate.
         Format::Text | Format::Json => true,
-        Format::Shiviz | Format::Operations => (run.lab.engine.export)(run, *format).is_some(),
+        Format::Shiviz | Format::Operations => export(run, *format).is_some(),
     };
     Format::ALL.into_iter().filter(is_available).collect()
 }
@@ -99,23 +111,28 @@ struct Export {
 }
 
 /// Exports the current run.
-fn export_run(playback: Playback, format: Format) -> Export {
+fn export_run(playback: Playback, export: Exporter, format: Format) -> Export {
     let run = untrack(|| playback.run());
     Export {
         file_name: format!("{}.{}", file_stem(&run), format.extension()),
-        text: (run.lab.engine.export)(&run, format).unwrap_or_default(),
+        text: export(&run, format).unwrap_or_default(),
     }
 }
 
 /// One export format, with buttons that download and copy the run.
 #[component]
-fn FormatItem(playback: Playback, format: Format, status: RwSignal<String>) -> impl IntoView {
+fn FormatItem(
+    playback: Playback,
+    export: Exporter,
+    format: Format,
+    status: RwSignal<String>,
+) -> impl IntoView {
     let download = move |_| {
-        let Export { file_name, text } = export_run(playback, format);
+        let Export { file_name, text } = export_run(playback, export, format);
         status.set(download_with_status(&file_name, media_type(format), &text));
     };
     let copy = move |_| {
-        let text = export_run(playback, format).text;
+        let text = export_run(playback, export, format).text;
         spawn_local(async move {
             status.set(if browser::copy_to_clipboard(&text).await {
                 format!("{} copied.", format.label())
@@ -125,7 +142,7 @@ fn FormatItem(playback: Playback, format: Format, status: RwSignal<String>) -> i
         });
     };
 
-    let check = (format == Format::Operations).then(|| checker_link(playback, status));
+    let check = (format == Format::Operations).then(|| checker_link(playback, export, status));
     let label = format.label();
     view! {
         <li data-format=format.id()>
@@ -152,9 +169,9 @@ fn FormatItem(playback: Playback, format: Format, status: RwSignal<String>) -> i
 }
 
 /// Renders a link that opens the run's operations in the consistency checker.
-fn checker_link(playback: Playback, status: RwSignal<String>) -> impl IntoView {
+fn checker_link(playback: Playback, export: Exporter, status: RwSignal<String>) -> impl IntoView {
     let hand_off = move |event: leptos::ev::MouseEvent| {
-        let Export { file_name, text } = export_run(playback, Format::Operations);
+        let Export { file_name, text } = export_run(playback, export, Format::Operations);
         if text.is_empty() {
             event.prevent_default();
             let message = "This run has no operations to check. Add a read or a write first.";
@@ -240,7 +257,7 @@ mod tests {
     #[test]
     fn offers_only_nonempty_formats() {
         assert_eq!(
-            available_formats(&Run::new(&LAB)),
+            available_formats(&Run::new(&LAB), LAB.engine.export),
             [Format::Text, Format::Json, Format::Shiviz]
         );
     }
