@@ -38,7 +38,7 @@ const BUDGETS: [Budget<'static>; 7] = [
     Budget { page: "", code: Code::Lab(&[]), kilobytes: 595 },
     Budget { page: "chapter/time-and-clocks", code: Code::Page(&[]), kilobytes: 695 },
     Budget { page: "questions", code: Code::Page(&["questions"]), kilobytes: 735 },
-    Budget { page: "lesson/quorum", code: LESSON, kilobytes: 775 },
+    Budget { page: "lesson/quorum", code: LESSON, kilobytes: 765 },
     // This lab has an SQL parser.
     Budget { page: "lesson/isolation", code: LESSON, kilobytes: 1_380 },
     Budget {

@@ -24,7 +24,8 @@ pub static LAB: Lab = Lab {
     )
 };
 
-/// The run from which [`Metric::ChangedOperations`] counts changes.
+/// The run from which [`Metric::ChangedOperations`] counts changes. It must set only `input`,
+/// because the metric reads it without [`LAB`], which would link the lab's exports into its chunk.
 pub(super) const LINEARIZABLE_RUN: &str =
     "input=a:wx1:0-20,a:ry1:60-90,b:rx1:30-40,b:wy1:50-70,c:ry1:80-90,c:rx1:100-110";
 

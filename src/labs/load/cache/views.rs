@@ -11,6 +11,7 @@ pub fn views() -> Views {
         service::charts::<Caching>("load", "Database load", charts::ALL),
         service::trace(),
         View::editor("policies", "Policy comparison", Editor::CachePolicies)
+            // Reading `LAB` at run time would link its exports into the lab's chunk.
             .without_controls(const { LAB.key_parameters }),
     ])
 }
