@@ -22,8 +22,9 @@ impl Outcome {
         match self {
             Self::LostPayments(lost) => with_stale_payment(summary, bank)
                 .with_callout(format!("The sites paid separately, and the merge lost ${lost}.")),
-            Self::Overdrawn(paid) => with_stale_payment(summary, bank)
-                .with_callout(format!("The bank paid ${paid} from a ${opening} balance.")),
+            Self::Overdrawn(paid) => {
+                with_stale_payment(summary, bank).with_callout(why_overdrawn(bank, paid))
+            }
             Self::Wrong(request) => summary.with_callout(why_wrong(&request)),
             Self::Failed(request) => summary.with_callout(why_failed(&request)),
             Self::Idle => summary
@@ -87,6 +88,21 @@ fn with_stale_payment(summary: Explanation, bank: &Bank) -> Explanation {
     };
     let headline = format!("{} Earlier, {} paid {cause}.", summary.headline, payment.site.name());
     Explanation { headline, ..summary }
+}
+
+/// Names the site that paid with too little left, if it recorded that its copy was stale.
+fn why_overdrawn(bank: &Bank, paid: i64) -> String {
+    let overdraft = bank
+        .requests
+        .iter()
+        .find(|request| request.has_reply(Reply::Paid) && request.true_balance < PRICE);
+
+    match overdraft {
+        Some(request) if request.staleness.is_some() => {
+            format!("{} missed a payment and overdrew the account.", request.site.name())
+        }
+        _ => format!("The bank paid ${paid} from a ${} balance.", bank.params.opening_balance),
+    }
 }
 
 fn why_wrong(request: &ClientRequest) -> String {

@@ -53,11 +53,17 @@ fn the_callout_explains_each_kind_of_failure() {
             "scenario=manual;do=1ms:pay:n1,2ms:read:n3,20ms:isolate:n3",
             "East answered before the update arrived.",
         ),
-        ("scenario=double-spend;merge=union", "The bank paid $400 from a $300 balance."),
+        ("scenario=double-spend;merge=union", "East missed a payment and overdrew the account."),
         ("scenario=in-doubt", "East’s payment timed out, but wasn’t undone."),
     ] {
         assert_eq!(final_text(link, "callout"), expected);
     }
+}
+
+#[test]
+fn an_overdraft_is_still_explained_after_the_network_heals() {
+    let link = "scenario=double-spend;merge=union;west-east=westward";
+    assert_eq!(final_text(link, "callout"), "East missed a payment and overdrew the account.");
 }
 
 #[test]
