@@ -237,9 +237,8 @@ impl Painter<'_> {
                 Stage::Succeeded(progress) => {
                     let Some(finished) = attempt.span.finished else { continue };
                     let latency = finished.minus(attempt.span.start);
-                    let has_credit = moment.params.credits.is_some();
-                    let tone = if has_credit { CREDIT } else { latency_tone(latency) };
-                    (layout.responses().point_at(progress), tone)
+                    // The producer already has its credit back, so this mustn't look like a coin.
+                    (layout.responses().point_at(progress), latency_tone(latency))
                 }
                 Stage::Failed(_, progress) => (layout.rejections().point_at(progress), Tone::Red),
                 Stage::Queued | Stage::Serving(_) => continue,

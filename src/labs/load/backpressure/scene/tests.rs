@@ -127,3 +127,12 @@ fn the_queue_is_not_blamed_when_a_crash_caused_most_failures() {
     assert_eq!(scene.text_of("callout"), None);
     assert!(scene.description().contains("64% failed because of a crash"));
 }
+
+#[test]
+fn responses_do_not_look_like_extra_credits() {
+    let scene = small_scene("order=codel;credits=2;do=750001us:crash:n1,7500002us:restart:n1");
+    for (key, element) in scene.into_elements() {
+        let is_gold = element.attributes.iter().any(|(_, value)| value == CREDIT.id());
+        assert!(!is_gold || key.starts_with("credit"), "{key}");
+    }
+}
