@@ -116,7 +116,10 @@ fn callout(cause: &Cause, has_unsent_vote: bool, params: &Params) -> String {
         Cause::LockSurvives => {
             "A yes vote survives a crash. The row stays locked until recovery.".to_owned()
         }
-        Cause::TookOver(node) => format!("{} took over from checkout, and decided.", name(node)),
+        Cause::TookOver(databases) => match databases.as_slice() {
+            [only] => format!("{} took over from checkout, and decided.", name(only)),
+            _ => format!("{} databases each took over, and decided separately.", databases.len()),
+        },
         Cause::Guess { decision, is_confirmed } => {
             let risk = if *is_confirmed {
                 "This time, checkout agrees."

@@ -69,7 +69,8 @@ pub enum Cause {
     Silence,
     /// A database crashed after it logged “prepared.”
     LockSurvives,
-    TookOver(NodeId),
+    /// These databases each decided in the coordinator's place (3PC).
+    TookOver(Vec<NodeId>),
     Guess {
         decision: Decision,
         is_confirmed: bool,
@@ -262,8 +263,9 @@ fn why_waiting(moment: &Moment) -> Option<Cause> {
 fn database_decision(moment: &Moment) -> Option<Cause> {
     let pasts = || moment.databases.iter().map(|database| (database.id, &database.past));
 
-    if let Some((node, _)) = pasts().find(|(_, past)| past.took_over) {
-        return Some(Cause::TookOver(node));
+    let backups = ids(moment, |database| database.past.took_over);
+    if !backups.is_empty() {
+        return Some(Cause::TookOver(backups));
     }
     if let Some(decision) = pasts().find_map(|(_, past)| past.guess) {
         // A commit is in the log, where it outlasts a crash.

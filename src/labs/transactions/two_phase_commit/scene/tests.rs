@@ -115,3 +115,10 @@ fn a_crashed_database_asks_nobody() {
     assert!(inquiry(249).is_some());
     assert_eq!(inquiry(251), None);
 }
+
+#[test]
+fn separate_decisions_are_not_credited_to_one_database() {
+    let link = "scenario=three-phase-partition;write-survives=off;crash-at=1ms;\
+                do=25ms:partition:n1.n2,55204us:partition:n4,60204us:heal;at=end";
+    assert_eq!(text(link, "callout"), "3 databases each took over, and decided separately.");
+}
