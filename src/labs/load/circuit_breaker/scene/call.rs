@@ -31,7 +31,8 @@ pub(super) fn draw(
     if let Some(breaker) = caller.breaker {
         switch(scene, &key, route, breaker);
 
-        let names = [format!("Breaker {}", breaker.name()), capitalize(breaker.name())];
+        let state = wording::breaker_state(caller, breaker);
+        let names = [format!("Breaker {state}"), capitalize(state)];
         let pills = names.map(|name| Pill::new(name, anchor, breaker_tone(breaker)).filled());
 
         // A phone has room for two breakers only with their short names.

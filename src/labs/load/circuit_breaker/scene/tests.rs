@@ -131,3 +131,10 @@ fn a_queue_at_a_slow_web_is_not_blamed_on_delivery() {
     let scene = last_scene("timeout=2s;bulkhead=20;do=1500ms:slow:n2,2s:slow:n1");
     assert!(scene.description().contains("Pages are waiting for a free worker."));
 }
+
+#[test]
+fn a_crash_resets_an_open_breaker() {
+    let history = simulate("scenario=breaker-alone;fallback=off;timeout=2ms;do=1200001us:crash:n2");
+    let scene = draw(&history, history.end(), Canvas::Wide);
+    assert_eq!(scene.text_of("product/call/breaker").unwrap(), "Breaker reset");
+}
