@@ -163,7 +163,9 @@ fn workers(scene: &mut Scene, service: &Service, layout: &Layout, pool: Rect) {
         scene.add_first_that_fits(format!("{key}/bulkhead/name"), [label.align(Align::Start)]);
     }
 
-    let percent = |workers: u64| 100 * workers / size;
+    // This rounds up, as the dots do, but only a full pool is at 100%.
+    let percent =
+        |workers: u64| if workers < size { (100 * workers).div_ceil(size).min(99) } else { 100 };
     let (state, tone) = match service.stuck {
         0 => (format!("{}% busy", percent(service.busy)), Tone::Gray),
         stuck if stuck == size => ("all blocked".to_owned(), Tone::Red),
@@ -171,7 +173,7 @@ fn workers(scene: &mut Scene, service: &Service, layout: &Layout, pool: Rect) {
         stuck if layout.canvas == Canvas::Narrow && percent(stuck) >= 10 => {
             (format!("{}% stuck", percent(stuck)), Tone::Red)
         }
-        stuck => (format!("{}% blocked", percent(stuck).max(1)), Tone::Red),
+        stuck => (format!("{}% blocked", percent(stuck)), Tone::Red),
     };
     caption(scene, &key, pool, ["Workers", &state], tone);
 }

@@ -138,3 +138,10 @@ fn a_crash_resets_an_open_breaker() {
     let scene = draw(&history, history.end(), Canvas::Wide);
     assert_eq!(scene.text_of("product/call/breaker").unwrap(), "Breaker reset");
 }
+
+#[test]
+fn the_busy_share_is_rounded_like_the_dots() {
+    let history = simulate("scenario=breaker-alone;fallback=off;timeout=2ms;do=1200001us:crash:n2");
+    let scene = draw(&history, history.end(), Canvas::Wide);
+    assert_eq!(scene.text_of("web/workers/state").unwrap(), "13% busy");
+}
