@@ -82,6 +82,7 @@ impl Outcome {
 const fn callout(finding: Finding) -> &'static str {
     match finding {
         Finding::CallerCrashed => "Every page fails without the crashed service.",
+        Finding::CrashedAndExhausted => "Web is down, and product is stuck on delivery.",
         Finding::WebRejects => "Each call that web rejects is a failed page.",
         Finding::StillOpen => "Delivery is back, but the breaker is still open.",
         Finding::Open => "The open breaker fails calls fast, freeing workers.",

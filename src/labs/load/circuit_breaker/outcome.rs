@@ -66,6 +66,8 @@ pub(super) enum Status {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Finding {
     CallerCrashed,
+    /// Web is down, and calls to delivery have also left product with no free workers.
+    CrashedAndExhausted,
     /// Web's breaker or bulkhead rejects its calls to product.
     WebRejects,
     /// Product's breaker is open, though delivery is healthy.
@@ -96,9 +98,11 @@ impl Outcome {
         let store = history.world_at(at);
         let moment = Moment::read(&store, at);
         let status = status(&store, &moment);
+        let [_, product, _] = &moment.services;
 
         let finding = match status {
             Status::Pending | Status::Unmeasured => None,
+            Status::Crashed(_) if product.is_exhausted() => Some(Finding::CrashedAndExhausted),
             Status::Crashed(_) => Some(Finding::CallerCrashed),
             _ => rejection(&moment).or_else(|| workers(&moment)).or_else(|| health(&moment)),
         };

@@ -56,6 +56,7 @@ fn check_causes(sample: &Sample<'_, Store>, outcome: &Outcome) {
 
     let is_confirmed = match finding {
         Finding::CallerCrashed | Finding::FailsFast => faults.contains(&FaultKind::Crash),
+        Finding::CrashedAndExhausted => faults.contains(&FaultKind::Crash) && outcome.blocked > 0,
         Finding::WebRejects => has_entered(outer, BreakerState::Open) || has_filled(outer),
         Finding::StillOpen | Finding::Open => has_entered(inner, BreakerState::Open),
         Finding::HalfOpen | Finding::Reclosed => has_entered(inner, BreakerState::HalfOpen),

@@ -145,3 +145,10 @@ fn the_busy_share_is_rounded_like_the_dots() {
     let scene = draw(&history, history.end(), Canvas::Wide);
     assert_eq!(scene.text_of("web/workers/state").unwrap(), "13% busy");
 }
+
+#[test]
+fn a_crash_does_not_hide_a_cascade() {
+    let history = simulate("scenario=hangs;slow=200ms;do=2000001us:crash:n1,11900002us:restart:n1");
+    let scene = draw(&history, Micros(11_900_001), Canvas::Wide);
+    assert_eq!(scene.text_of("callout").unwrap(), "Web is down, and product is stuck on delivery.");
+}
