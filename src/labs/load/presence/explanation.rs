@@ -56,6 +56,11 @@ impl Storm {
             Some(_) if self.marked_offline == 0 => format!(
                 "All were back within the {grace_period} grace period, so none appeared offline."
             ),
+            Some(_) if has_grace && resumes => {
+                format!(
+                    "Resumption sped up logins, but some missed the {grace_period} grace period."
+                )
+            }
             Some(_) if has_grace => {
                 format!("The {grace_period} grace period ended before everyone was back.")
             }

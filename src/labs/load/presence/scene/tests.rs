@@ -74,3 +74,10 @@ fn resumption_is_credited_with_the_added_capacity() {
     let callout = final_scene("scenario=jitter;resume=on").text_of("callout").unwrap();
     assert_eq!(callout, "With resumption, the gateways can admit 5,000 clients per second.");
 }
+
+#[test]
+fn a_short_grace_period_does_not_hide_resumption() {
+    let scene = final_scene("scenario=reconnect-storm;grace=2ms;resume=on");
+    let callout = scene.text_of("callout").unwrap();
+    assert!(callout.starts_with("Resumption sped up logins"));
+}
