@@ -94,6 +94,7 @@ fn with_mistake(result: String, mistake: Option<Mistake>) -> Explanation {
         _ if rushed_by.is_some() => {
             format!("A timer fired early, so live {member} is declared dead.")
         }
+        _ if was_paused => format!("{member} missed a probe while paused: declared dead."),
         (_, true) => format!("No refutation in time, so live {member} is declared dead."),
     };
     Explanation::new(format!("{result} {probes} of {member} failed{pause}{refutation}."))

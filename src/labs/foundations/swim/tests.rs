@@ -159,3 +159,13 @@ fn a_missing_ack_is_not_blamed_for_an_earlier_verdict() {
 
     assert!(later.contains("C ends the period with no ack from D, which it lists as dead"));
 }
+
+#[test]
+fn the_callout_names_a_deciding_pause_that_has_ended() {
+    let explanation = explanation_of(
+        "scenario=bad-link;suspicion=2s;indirect-probes=4;\
+         do=1ms:cut:n1-n4,2857148us:pause:n4,11342859us:resume:n4;at=end",
+    );
+
+    assert_eq!(explanation.callout.unwrap(), "D missed a probe while paused: declared dead.");
+}
