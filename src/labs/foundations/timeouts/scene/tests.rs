@@ -111,3 +111,10 @@ fn the_timeout_line_crosses_no_label() {
         assert!(scene.has_room_for(Rect { left, top, right, bottom }), "{path}");
     }
 }
+
+#[test]
+fn with_retries_the_false_timeout_rate_says_that_it_counts_failures() {
+    let history = simulate("scenario=percentile;retries=3;length=50s");
+
+    assert_eq!(stats(&history, history.end())[0].value, "fail 0% of calls");
+}
