@@ -159,6 +159,11 @@ fn describe_progress(name: &str, progress: Progress) -> String {
         Progress::Committed(command) => {
             format!("A majority stored {}, so it’s committed.", subject(command))
         }
+        Progress::CommittedRetry(write) => format!(
+            "{name} took over without {}, and committed it only after {} retried.",
+            format_key_value(write.key, write.value),
+            node_name(write.client)
+        ),
         Progress::NeedsBothMajorities => "Both the old and the new majority must agree.".to_owned(),
         Progress::NeedsOwnEntry(command) => format!(
             "To commit {}, {name} needs a majority to store an entry from its own term.",

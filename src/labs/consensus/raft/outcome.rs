@@ -4,7 +4,7 @@ use hb_sim::protocol::{Cluster, Event, EventKind, NodeId, Status};
 use hb_sim::{History, Micros};
 
 use super::invariants::{client_clocks_in_sync, missed_operation};
-use super::log::{Command, EntryId, Index, Term, Write};
+use super::log::{Command, Entry, EntryId, Index, Term, Write};
 use super::message::ClientOp;
 use super::moment::{Moment, Replica};
 use super::queries::{clients, lost_entry};
@@ -100,6 +100,8 @@ pub enum Progress {
     /// This server has started a pre-vote, but no election.
     OutlastedPreVote(NodeId),
     Committed(Command),
+    /// It lacked another leader's copy of this write, and committed the client's retry.
+    CommittedRetry(Write),
     NeedsBothMajorities,
     /// The command lacks a majority, and is too old for one to commit it.
     NeedsOwnEntry(Command),
@@ -331,7 +333,8 @@ fn progress(moment: &Moment<'_>, leader: &Replica<'_>) -> Progress {
         && moment.world.protocol().params().rules.commit_current_term_only;
 
     if spread.is_committed {
-        Progress::Committed(command)
+        retried_write(moment, leader, spread.entry)
+            .map_or(Progress::Committed(command), Progress::CommittedRetry)
     } else if members.is_quorum(spread.holders) {
         if is_held_back {
             Progress::FromEarlierTerm(command)
@@ -349,6 +352,27 @@ fn progress(moment: &Moment<'_>, leader: &Replica<'_>) -> Progress {
             needed: members.new.majority(),
         }
     }
+}
+
+/// Returns an entry's write, if another leader appended it first and this one lacks that copy.
+fn retried_write(moment: &Moment<'_>, leader: &Replica<'_>, entry: Entry) -> Option<Write> {
+    let Command::Write(write) = entry.command else { return None };
+    let copies = leader.commands().filter(|(_, other)| other.command == entry.command);
+    if entry.term != leader.server.current_term || copies.count() > 1 {
+        return None;
+    }
+
+    let appends = moment.recent_events().filter_map(|event| match decision(event)? {
+        Decision::CommandAppended(index, command) if command == entry.command => {
+            Some((event.node, index))
+        }
+        _ => None,
+    });
+    let (first_leader, index) = appends.last()?;
+
+    // A snapshot might include the first copy.
+    (first_leader != leader.node && index > leader.server.log.last_included().index)
+        .then_some(write)
 }
 
 /// Returns why the latest campaign hasn't unseated the leader, if another server started it.

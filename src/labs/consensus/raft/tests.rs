@@ -416,3 +416,12 @@ fn a_clock_jump_that_was_undone_does_not_make_a_read_stale() {
     );
     assert!(violations(&link).is_empty());
 }
+
+#[test]
+fn the_callout_credits_the_retry_that_saved_a_write() {
+    let link = "scenario=before-commit;logs=empty;do=10ms:timeout:n3,95ms:cut:n3-n5,\
+                95ms:cut:n3-n6,95ms:cut:n3-n7,100ms:write:n1,115ms:crash:n3,150ms:timeout:n5,\
+                30002us:delay:m9:100ms;at=end";
+    let callout = explanation_of(link).callout.unwrap();
+    assert_eq!(callout, "S3 took over without x = 1, and committed it only after Ana retried.");
+}
