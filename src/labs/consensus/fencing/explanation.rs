@@ -108,6 +108,13 @@ fn describe_cause(cause: Cause) -> String {
         Cause::Complete { had_late_write: true } => {
             "A write outlasted its lock, but none came between it and its read.".to_owned()
         }
+        Cause::LostRead { writer, reader } => {
+            let reader = client_name(reader);
+            format!(
+                "{}’s write was late, but {reader}’s read was lost, so {reader} retried.",
+                client_name(writer)
+            )
+        }
         Cause::Skipped(client) => {
             format!("{} checked the clock, and skipped a write as too late.", client_name(client))
         }

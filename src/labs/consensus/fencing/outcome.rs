@@ -1,6 +1,6 @@
 //! What has become of the deposits at one moment, and the recorded reason.
 
-use hb_sim::protocol::{Cluster, NodeId, Status};
+use hb_sim::protocol::{Cluster, EventKind, NodeId, Status};
 use hb_sim::{History, Micros};
 
 use super::account::{WritePolicy, WriteResult};
@@ -60,6 +60,11 @@ pub enum Cause {
     Complete {
         had_late_write: bool,
     },
+    /// Both deposits count. The first was late, but the other client had lost a read, and retried.
+    LostRead {
+        writer: NodeId,
+        reader: NodeId,
+    },
     /// This client found that its lock had expired, and didn't write.
     Skipped(NodeId),
     /// This client skipped a write, and made its deposit under a later lock.
@@ -102,7 +107,12 @@ impl Outcome {
     /// Builds the outcome from facts that have already been gathered.
     pub fn of(history: &History<Cluster<Fencing>>, moment: &Moment) -> Self {
         let finders = [two_holders, erasure, rejection, expiry, waiting, ending, skipped_write];
-        let cause = finders.iter().find_map(|find| find(moment)).unwrap_or(Cause::Underway);
+        let cause = match finders.iter().find_map(|find| find(moment)) {
+            Some(complete @ Cause::Complete { .. }) => {
+                lost_read(history, moment).unwrap_or(complete)
+            }
+            found => found.unwrap_or(Cause::Underway),
+        };
         Self { result: balances(history, moment), cause }
     }
 }
@@ -210,6 +220,27 @@ fn ending(moment: &Moment) -> Option<Cause> {
     let (quitter, _) =
         clients.find(|(client, (_, state))| !client.has_deposited && state.phase == Phase::Idle)?;
     Some(Cause::GaveUp(quitter.id))
+}
+
+/// Finds a read that was lost before the other client's late write, and whose sender timed out.
+fn lost_read(history: &History<Cluster<Fencing>>, moment: &Moment) -> Option<Cause> {
+    let first = moment.steps.iter().find(|step| step.deposit().is_some())?;
+    let reader = moment.other(first.client).id;
+
+    let events = || history.events_until(moment.at);
+    let was_lost = events()
+        .take_while(|event| !matches!(event.note, Some(Note::WriteProcessed(..))))
+        .any(|event| match &event.kind {
+            EventKind::Lost(envelope, _) if !envelope.is_duplicate => {
+                envelope.from == reader && matches!(envelope.message, Message::Read(_))
+            }
+            _ => false,
+        });
+    let has_timed_out =
+        events().any(|event| event.node == reader && matches!(event.note, Some(Note::TimedOut)));
+
+    (first.deposit()?.is_late && was_lost && has_timed_out)
+        .then_some(Cause::LostRead { writer: first.client, reader })
 }
 
 fn skipped_write(moment: &Moment) -> Option<Cause> {

@@ -81,6 +81,11 @@ fn check_causes(sample: &FencingSample<'_>) {
             notes.any(|note| matches!(note, Note::ExpiryDetected(_)))
         }
         Cause::Complete { .. } => has_deposited(C1) && has_deposited(C2),
+        Cause::LostRead { writer, reader } => {
+            has_deposited(writer)
+                && has_deposited(reader)
+                && notes.any(|note| matches!(note, Note::TimedOut))
+        }
         Cause::Underway => account.balance == account.expected_balance(),
     };
     assert!(is_recorded, "{cause:?}");

@@ -165,3 +165,10 @@ fn a_finished_client_loses_nothing_in_a_restart() {
     let log = simulate("scenario=paused-holder;do=20s:crash-keep:n1,21s:restart:n1").transcript();
     assert!(log.contains("Ana restarts: has no operation to resume"), "{log}");
 }
+
+#[test]
+fn the_callout_reports_the_lost_read_that_kept_the_deposits_apart() {
+    let link = "scenario=paused-holder;ttl=5s;do=5504002us:partition:n2,14205002us:heal;at=end";
+    let callout = explanation_of(link).callout.unwrap();
+    assert_eq!(callout, "Ana’s write was late, but Ben’s read was lost, so Ben retried.");
+}
