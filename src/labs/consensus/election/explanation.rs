@@ -61,6 +61,8 @@ impl Outcome {
             Situation::Leads(leader, mandate) => {
                 status.with_callout(describe_mandate(protocol, leader, mandate))
             }
+            Situation::AfterSplitBrain(leader) => status
+                .with_callout(format!("{} leads now. Earlier, two led at once.", name(leader))),
             Situation::Stalled => Explanation::new(format!("{summary} The election has stalled."))
                 .with_callout("The election has stalled, and no leader is up.")
                 .violating(&[EVENTUAL_LEADER]),

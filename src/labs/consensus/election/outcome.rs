@@ -5,7 +5,7 @@ use hb_sim::{History, Micros};
 
 use super::bully::{BullyNote, BullyStep};
 use super::cost::count_messages;
-use super::invariants::leader_eventually_elected;
+use super::invariants::{ONE_ACTIVE_LEADER, leader_eventually_elected};
 use super::majority::VoteNote;
 use super::moment::Moment;
 use super::narration::{ElectionReason, Note};
@@ -44,6 +44,8 @@ pub enum Situation {
     Silence(NodeId),
     /// This node is the only leader.
     Leads(NodeId, Mandate),
+    /// This node won by its ID and is the only leader, but two were active at once earlier.
+    AfterSplitBrain(NodeId),
     /// A node waits for a leader, and nothing more will happen.
     Stalled,
     /// IDs are going around the ring.
@@ -152,7 +154,14 @@ fn situation(history: &History<Cluster<Election>>, moment: &Moment) -> Situation
 
     match (moment.active.first(), silent) {
         (Some(_), Some((_, leader))) if !moment.has_changed_leader => Situation::Silence(leader),
-        (Some(&leader), _) => Situation::Leads(leader, mandate(history, moment, leader)),
+        (Some(&leader), _) => match mandate(history, moment, leader) {
+            Mandate::HighestId | Mandate::NoAnswer | Mandate::FullLap
+                if history.is_violated(ONE_ACTIVE_LEADER, moment.at) =>
+            {
+                Situation::AfterSplitBrain(leader)
+            }
+            reason => Situation::Leads(leader, reason),
+        },
         _ if lacks_quorum(moment) => Situation::Unwinnable,
         _ if leader_eventually_elected(world).is_err() => Situation::Stalled,
         _ if has_token => Situation::Circulating,

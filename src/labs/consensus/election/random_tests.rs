@@ -63,6 +63,9 @@ fn check_causes(sample: &ElectionSample<'_>) {
             notes_of(old).any(|note| note == Note::Lease(LeaseNote::Expired))
         }
         Situation::Leads(leader, _) => has_won(leader),
+        Situation::AfterSplitBrain(leader) => {
+            has_won(leader) && history.is_violated(ONE_ACTIVE_LEADER, at)
+        }
         Situation::Stalled => world.in_flight().next().is_none(),
         Situation::Unwinnable
         | Situation::Circulating

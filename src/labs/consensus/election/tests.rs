@@ -435,3 +435,12 @@ fn the_callout_allows_for_a_paused_leader() {
     let callout = explanation_of("nodes=1;do=1ms:pause:n1;at=end").callout.unwrap();
     assert_eq!(callout, "No leader is running to take writes.");
 }
+
+#[test]
+fn the_callout_recalls_an_earlier_split_brain() {
+    let link = "scenario=winner-crashes;leader=lowest;coordinator-timeout=30ms;do=0ms:crash:n6,\
+                0ms:miss:n2,41ms:crash:n5,41ms:drop:m18,41ms:drop:m20,20010us:crash:n4,\
+                70014us:restart:n4;at=end";
+    let callout = explanation_of(link).callout.unwrap();
+    assert_eq!(callout, "Node 4 leads now. Earlier, two led at once.");
+}
