@@ -10,7 +10,7 @@ pub fn views() -> Views {
         View::scene("Cache", scene::draw, scene::stats),
         service::charts::<Caching>("load", "Database load", charts::ALL),
         service::trace(),
-        View::editor("policies", "Policy comparison", Editor::CachePolicies)
+        View::editor("policies", "Policies", Editor::CachePolicies)
             // Reading `LAB` at run time would link its exports into the lab's chunk.
             .without_controls(const { LAB.key_parameters }),
     ])
