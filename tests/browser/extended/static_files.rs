@@ -135,8 +135,9 @@ fn each_lab_is_in_exactly_one_chunk() {
         ("editor", "Replace my design"),
         ("design-import", "list the keys in `keys.trace`"),
         ("exercise", "Back to my code"),
-        // These are the field names of a JSON export. A reference to a lab's `LAB` moves them.
-        ("workbench", "truncatedviolations"),
+        // Only a JSON export has the names of events.
+        ("exports-quorum", "AheadOfPeer"),
+        ("exports-raft", "VoteDeniedStaleLog"),
         ("isolation", "an SQL statement"),
     ];
     for (id, marker) in labs::LABS.iter().map(|lab| (lab.id, lab.about)).chain(markers) {
