@@ -34,6 +34,13 @@ pub async fn wait_for_status(session: &Session, message: &str) {
 /// Starts or resumes the download on the "Read offline" page, and waits for it to finish.
 pub async fn download_book(session: &Session) {
     session.click(DOWNLOAD).await;
+
+    // One wait for the whole download would test the machine's speed. These fail if it stalls.
+    for percent in (10..100).step_by(10) {
+        let is_saved =
+            format!("document.querySelector('.offline progress').position * 100 >= {percent}");
+        session.wait_until("the download advances", &is_saved).await;
+    }
     wait_for_status(session, "The whole book is available offline").await;
 }
 
