@@ -27,7 +27,13 @@ const LOGS_ONLY: &str = "logs";
 /// The diagram starts with the whole run, because a failure's cause can be anywhere in it.
 const INITIAL_ZOOM: Zoom = Zoom::WholeRun;
 
-static LAB: Lab = Lab::new::<Replay>("failing-run", "Failing run", "");
+/// A replay is never exported. Linking an exporter here would move the code that all exporters
+/// share into a file that every lesson loads.
+static LAB: Lab = {
+    let mut lab = Lab::new::<Replay>("failing-run", "Failing run", "");
+    lab.engine.export = |_, _| None;
+    lab
+};
 
 /// What the player knows about an event.
 #[derive(Clone, Debug, Serialize, Deserialize)]
