@@ -56,6 +56,7 @@ fn check_causes(sample: &Sample<'_, World>, outcome: &Outcome<'_>) {
         Finding::Collided => service.failed_with(Failure::Conflict) > 0,
         Finding::Crashed => has_had(FaultKind::Crash),
         Finding::StormAtSurvivor => has_had(FaultKind::Crash) && service.queued.last > 0,
+        Finding::StormSinceStall => has_had(FaultKind::Stall) && has_had(FaultKind::Crash),
         Finding::Stalled => has_had(FaultKind::Stall),
         Finding::Slow => sample.has_action("slow"),
         Finding::TooManyRequests | Finding::Storm => service.count(Counter::Wasted) > 0,

@@ -145,3 +145,10 @@ fn a_slow_instance_delays_competing_updates() {
     };
     assert!(slowest("1ms:slow:n1,1ms:slow:n2") > slowest(""));
 }
+
+#[test]
+fn a_crash_does_not_hide_the_stall_that_began_the_outage() {
+    let link = "scenario=layers;length=5s;do=3000001us:crash:n2,3500002us:restart:n2;at=3500001us";
+    let callout = explanation_of(link).callout.unwrap();
+    assert_eq!(callout, "The outage began with the stall, before the crash.");
+}

@@ -92,7 +92,7 @@ fn a_few_retries_at_each_layer_are_not_called_multiplication() {
 
 #[test]
 fn a_crash_does_not_hide_a_storm() {
-    let scene = last_scene("rate=200;capacity=300;length=5s;do=3s:crash:n1");
+    let scene = last_scene("rate=200;capacity=300;length=7s;fault-duration=0ms;do=3s:crash:n1");
     assert!(scene.description().ends_with("retries pile up at the other."));
 }
 
