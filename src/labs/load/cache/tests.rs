@@ -122,3 +122,14 @@ fn a_run_that_ends_during_a_stampede_claims_no_final_result() {
     let headline = explanation_of("length=12s;do=9s:flush;at=end").headline;
     assert!(headline.starts_with("No requests fail so far."), "{headline}");
 }
+
+#[test]
+fn the_policy_table_says_that_it_ignores_the_runs_faults() {
+    // The page shows this violation beside the table.
+    let link = "scenario=realistic;connections=80;do=2000001us:crash:n2;at=end";
+    assert!(violations(link).contains(&"all-succeed"));
+
+    let views = super::views();
+    let policies = views.all.iter().find(|view| view.id == "policies").unwrap();
+    assert!(policies.hint.unwrap().contains("from other runs"));
+}
