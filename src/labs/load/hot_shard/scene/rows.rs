@@ -247,6 +247,9 @@ impl Painter<'_> {
         let label = if shard.is_overloaded() {
             let mark = if is_group { "≤" } else { "✗" };
             Label::new(format!("{mark} {percent}"), above_bar, Tone::Red)
+        } else if is_group && percent == "0%" {
+            // No load is below zero, so this isn't an upper bound.
+            Label::note(percent, anchor)
         } else if is_group && is_all_well {
             Label::new(format!("≤ {percent}"), anchor, Tone::Green)
         } else if is_group {

@@ -121,3 +121,11 @@ fn a_bar_that_is_cut_short_ends_in_an_arrow() {
     assert!(has_arrow("scenario=viral;hot=50%"));
     assert!(!has_arrow("scenario=viral"));
 }
+
+#[test]
+fn an_idle_groups_load_is_plain_zero() {
+    let scene = last_scene(
+        "scenario=tenant;pattern=sequential;shards=10;do=120001us:crash:n4,280002us:restart:n4",
+    );
+    assert_eq!(scene.text_of("rest/load").unwrap(), "0%");
+}
