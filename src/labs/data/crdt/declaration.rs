@@ -65,7 +65,7 @@ pub(super) const TRANSFER: ActionKind =
 
 pub(super) const TYPE: ActionKind = ActionKind::new("type", "Edit text", TargetKind::Node)
     .help("Applies one of the text edits in the run’s input.")
-    .with_amount(
+    .with_optional_amount(
         Parameter::count("edit", "Edit", (1, Run::MAX_ACTIONS as i64), 1)
             .help("position in the list of edits"),
     );
