@@ -63,6 +63,8 @@ impl Outcome {
             }
             Situation::AfterSplitBrain(leader) => status
                 .with_callout(format!("{} leads now. Earlier, two led at once.", name(leader))),
+            Situation::AfterRivalClaims(leader) => status
+                .with_callout(format!("{} leads now. Earlier, two claimed to lead.", name(leader))),
             Situation::Stalled => Explanation::new(format!("{summary} The election has stalled."))
                 .with_callout("The election has stalled, and no leader is up.")
                 .violating(&[EVENTUAL_LEADER]),

@@ -6,6 +6,7 @@ use hb_sim::protocol::{Cluster, NodeId, Protocol as _, Status};
 use hb_sim::{Property, Violation, violated};
 
 pub(super) const ONE_ACTIVE_LEADER: &str = "one-is-obeyed";
+pub(super) const ONE_SELF_DECLARED_LEADER: &str = "one-believes";
 pub(super) const EVENTUAL_LEADER: &str = "somebody-leads";
 pub(super) const NO_LOST_WRITES: &str = "done-stays";
 
@@ -18,7 +19,7 @@ pub(super) const ALL: &[Property<Cluster<Election>>] = &[
         )
         .check(single_active_leader)
         .tested_when(has_had_election, "No election has started."),
-    Property::new("one-believes", "At most one self-declared leader")
+    Property::new(ONE_SELF_DECLARED_LEADER, "At most one self-declared leader")
         .description(
             "No two running nodes think they are leader at the same time, with or without enough \
              followers.",

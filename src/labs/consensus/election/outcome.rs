@@ -5,7 +5,7 @@ use hb_sim::{History, Micros};
 
 use super::bully::{BullyNote, BullyStep};
 use super::cost::count_messages;
-use super::invariants::{ONE_ACTIVE_LEADER, leader_eventually_elected};
+use super::invariants::{ONE_ACTIVE_LEADER, ONE_SELF_DECLARED_LEADER, leader_eventually_elected};
 use super::majority::VoteNote;
 use super::moment::Moment;
 use super::narration::{ElectionReason, Note};
@@ -44,8 +44,10 @@ pub enum Situation {
     Silence(NodeId),
     /// This node is the only leader.
     Leads(NodeId, Mandate),
-    /// This node won by its ID and is the only leader, but two were active at once earlier.
+    /// This node won an election and is the only leader, but two were active at once earlier.
     AfterSplitBrain(NodeId),
+    /// This node won a vote and is the only leader, but two claimed to lead at once earlier.
+    AfterRivalClaims(NodeId),
     /// A node waits for a leader, and nothing more will happen.
     Stalled,
     /// IDs are going around the ring.
@@ -155,10 +157,19 @@ fn situation(history: &History<Cluster<Election>>, moment: &Moment) -> Situation
     match (moment.active.first(), silent) {
         (Some(_), Some((_, leader))) if !moment.has_changed_leader => Situation::Silence(leader),
         (Some(&leader), _) => match mandate(history, moment, leader) {
-            Mandate::HighestId | Mandate::NoAnswer | Mandate::FullLap
+            Mandate::HighestId
+            | Mandate::NoAnswer
+            | Mandate::FullLap
+            | Mandate::OwnVote
+            | Mandate::Votes(_)
                 if history.is_violated(ONE_ACTIVE_LEADER, moment.at) =>
             {
                 Situation::AfterSplitBrain(leader)
+            }
+            Mandate::OwnVote | Mandate::Votes(_)
+                if history.is_violated(ONE_SELF_DECLARED_LEADER, moment.at) =>
+            {
+                Situation::AfterRivalClaims(leader)
             }
             reason => Situation::Leads(leader, reason),
         },

@@ -3,7 +3,7 @@
 use hb_sim::protocol::{Cluster, Protocol as _};
 use hb_test_support::Sample;
 
-use super::invariants::{ONE_ACTIVE_LEADER, active_leaders};
+use super::invariants::{ONE_ACTIVE_LEADER, ONE_SELF_DECLARED_LEADER, active_leaders};
 use super::lease::LeaseNote;
 use super::narration::Note;
 use super::outcome::{Mandate, Outcome, Situation};
@@ -65,6 +65,9 @@ fn check_causes(sample: &ElectionSample<'_>) {
         Situation::Leads(leader, _) => has_won(leader),
         Situation::AfterSplitBrain(leader) => {
             has_won(leader) && history.is_violated(ONE_ACTIVE_LEADER, at)
+        }
+        Situation::AfterRivalClaims(leader) => {
+            has_won(leader) && history.is_violated(ONE_SELF_DECLARED_LEADER, at)
         }
         Situation::Stalled => world.in_flight().next().is_none(),
         Situation::Unwinnable

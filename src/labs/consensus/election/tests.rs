@@ -444,3 +444,15 @@ fn the_callout_recalls_an_earlier_split_brain() {
     let callout = explanation_of(link).callout.unwrap();
     assert_eq!(callout, "Node 4 leads now. Earlier, two led at once.");
 }
+
+#[test]
+fn the_callout_recalls_two_leaders_after_a_vote() {
+    let callout = |link| explanation_of(link).callout.unwrap();
+
+    let majority = "scenario=split-brain;response-timeout=60ms;nodes=10;do=0ms:partition:n1.n2,\
+                    5s:write:n1:10,6s:write:n3:20,10s:heal,1005006us:pause:n2;at=end";
+    assert_eq!(callout(majority), "Node 3 leads now. Earlier, two claimed to lead.");
+
+    let own_vote = "scenario=split-brain;quorum=own;do=0ms:partition:n1.n2,10s:heal;at=end";
+    assert_eq!(callout(own_vote), "Node 3 leads now. Earlier, two led at once.");
+}
