@@ -103,14 +103,16 @@ fn annotate(scene: &mut Scene, layout: &Layout, moment: &Moment, member: NodeId)
         [name, beside].map(|anchor| label(&Letter(member).to_string(), anchor, Tone::Ink)),
     );
 
-    if let Some((lines @ [_, _, ..], tone)) = wording::condition(moment, member) {
+    if let Some((lines, tone)) = wording::condition(moment, member)
+        && lines.len() > 1
+    {
         let extent = line_height * (lines.len() - 1) as f64;
         let first = if is_low { bounds.above(gap + extent) } else { bounds.below(gap) };
         for (index, text) in lines.iter().enumerate() {
             let anchor = first.offset(0.0, line_height * index as f64);
             scene.add_first_that_fits(
                 format!("n{member}/status/{index}"),
-                [label(text, anchor, tone)],
+                [label(text.as_str(), anchor, tone)],
             );
         }
     }
@@ -125,7 +127,8 @@ fn short_condition(
     member: NodeId,
     routes: &[Route],
 ) {
-    let Some((&[text], tone)) = wording::condition(moment, member) else { return };
+    let Some((lines, tone)) = wording::condition(moment, member) else { return };
+    let [text] = lines.as_slice() else { return };
     let bounds = layout.bounds(member);
     let gap = layout.text_size - 2.0;
 
@@ -139,7 +142,7 @@ fn short_condition(
 
     // Where the words have no room, their mark stands for them.
     let mark = text.split_once(' ').map(|(mark, _)| mark);
-    let labels = [text].into_iter().chain(mark).flat_map(places);
+    let labels = [text.as_str()].into_iter().chain(mark).flat_map(places);
     let clear = labels.filter(|label| !routes.iter().any(|route| crosses(*route, label.bounds())));
     scene.add_first_that_fits(format!("n{member}/status/0"), clear);
 }

@@ -191,5 +191,14 @@ fn a_target_that_is_listed_dead_is_marked_like_any_other_member() {
     let moment = Moment::new(&history, history.end());
     let (lines, _) = wording::condition(&moment, moment.target).unwrap();
 
-    assert_eq!(lines, ["✗ Listed dead"]);
+    assert_eq!(lines, ["✗ F says dead"]);
+}
+
+#[test]
+fn only_accusers_that_are_still_in_the_group_are_counted() {
+    // A, B, C, and E list F as dead, but E has left.
+    let history = simulate("do=1s:crash:n4,1495ms:partition-out:n1.n2.n3.n4.n5");
+    let (lines, _) = wording::condition(&Moment::new(&history, history.end()), 6).unwrap();
+
+    assert_eq!(lines, ["✗ 3 say dead"]);
 }

@@ -13,22 +13,34 @@ use crate::swim::observer;
 const MAX_SPARSE_MEMBERS: usize = 6;
 
 /// Returns what is really true of a member, line by line, if that's worth saying.
-pub(super) fn condition(
-    moment: &Moment,
-    member: NodeId,
-) -> Option<(&'static [&'static str], Tone)> {
+pub(super) fn condition(moment: &Moment, member: NodeId) -> Option<(Vec<String>, Tone)> {
     let is_target = member == moment.target;
     let is_sparse = moment.world.members().len() <= MAX_SPARSE_MEMBERS;
     let is_listed_dead = observer::falsely_dead(&moment.world).any(|victim| victim == member);
     match (moment.world.status(member), moment.has_left(member)) {
-        (Status::Crashed, _) => Some((&["Crashed"], Tone::Gray)),
-        (Status::Paused, _) => Some((&["Paused"], Tone::Gray)),
+        (Status::Crashed, _) => Some((vec!["Crashed".to_owned()], Tone::Gray)),
+        (Status::Paused, _) => Some((vec!["Paused".to_owned()], Tone::Gray)),
         (Status::Up, true) if is_target && is_sparse => {
-            Some((&["✗ Alive,", "but evicted"], Tone::Red))
+            Some((vec!["✗ Alive,".to_owned(), "but evicted".to_owned()], Tone::Red))
         }
-        (Status::Up, true) => Some((&["✗ Evicted"], Tone::Red)),
-        (Status::Up, false) if is_listed_dead => Some((&["✗ Listed dead"], Tone::Red)),
-        (Status::Up, false) => is_target.then_some((&["✓ Alive"], Tone::Green)),
+        (Status::Up, true) => Some((vec!["✗ Evicted".to_owned()], Tone::Red)),
+        (Status::Up, false) if is_listed_dead => {
+            Some((vec![accusation(moment, member)], Tone::Red))
+        }
+        (Status::Up, false) => is_target.then(|| (vec!["✓ Alive".to_owned()], Tone::Green)),
+    }
+}
+
+/// Says who lists `member` as dead. Like the caption, it counts only those still in the group.
+fn accusation(moment: &Moment, member: NodeId) -> String {
+    let accusers: Vec<NodeId> = observer::survivors(&moment.world)
+        .filter(|node| !node.has_left() && node.list.get(member).health == Health::Dead)
+        .map(|node| node.own_entry().member)
+        .collect();
+    match accusers[..] {
+        [] => "✗ Listed dead".to_owned(),
+        [accuser] => format!("✗ {} says dead", Letter(accuser)),
+        _ => format!("✗ {} say dead", accusers.len()),
     }
 }
 
