@@ -156,6 +156,11 @@ impl Layout {
         Route::straight(tip.offset(0.0, -ARROW_LENGTH), tip)
     }
 
+    /// Returns the area of the head of the writer's arrow to `replica`.
+    pub fn writer_arrowhead(self, replica: NodeId) -> Rect {
+        Rect::around(self.writer_arrow(replica).point_at(0.5), ARROW_LENGTH, ARROW_LENGTH)
+    }
+
     /// Returns the one short arrow in which all the lines to a reader end.
     pub fn reader_arrow(self, reader: NodeId) -> Route {
         let tip = self.client(reader).top_center().offset(0.0, -3.0);

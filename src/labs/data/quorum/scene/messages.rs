@@ -23,6 +23,7 @@ struct Flight {
     text: String,
     tone: Tone,
     is_reply: bool,
+    is_digest: bool,
     /// Whether another label already says what it carries.
     is_explained: bool,
 }
@@ -80,7 +81,8 @@ impl Painter<'_> {
             let key = format!("message/{}", flight.id);
             // Messages that are close together all shrink, so that no label covers a dot.
             let is_crowded = areas.iter().filter(|other| other.overlaps(*area)).count() > 1;
-            if is_crowded || flight.is_explained {
+            let is_in_the_way = flight.is_digest && self.covers_arrowhead(*area);
+            if is_crowded || is_in_the_way || flight.is_explained {
                 let dot = Dot::new(flight.center, DOT_RADIUS, flight.tone).moving();
                 self.scene.add(key, if flight.is_reply { dot.hollow() } else { dot });
 
@@ -94,6 +96,13 @@ impl Painter<'_> {
                 self.scene.add_message(key, if flight.is_reply { pill.reply() } else { pill });
             }
         }
+    }
+
+    /// Returns whether a label in `area` would cover the head of one of the writer's arrows.
+    fn covers_arrowhead(&self, area: Rect) -> bool {
+        self.replicas.iter().any(|replica| {
+            replica.in_write_quorum && self.layout.writer_arrowhead(replica.id).overlaps(area)
+        })
     }
 
     /// Returns the messages to draw, oldest first.
@@ -132,6 +141,7 @@ impl Painter<'_> {
                 text,
                 tone,
                 is_reply: label.reply,
+                is_digest: matches!(envelope.message, Message::Digest { .. }),
                 is_explained: is_narrow && is_write && labeled.contains(&envelope.to),
             });
         }

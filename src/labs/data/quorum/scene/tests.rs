@@ -171,3 +171,20 @@ fn a_repair_stays_on_screen_after_it_arrives() {
         assert_eq!(label(360).unwrap(), "repair");
     }
 }
+
+#[test]
+fn a_digest_shrinks_only_where_it_would_cover_an_arrowhead() {
+    let history = simulate(
+        "scenario=anti-entropy;delay=20ms;do=0ms:cut:n1-n6,23494us:partition:n2,250006us:heal",
+    );
+    let world = history.world_at(history.end());
+    let scene = draw(&history, history.end(), Canvas::Wide);
+    let label_to = |node: NodeId| {
+        let (_, envelope) = world.in_flight().find(|(_, envelope)| envelope.to == node).unwrap();
+        scene.text_of(&format!("message/{}", envelope.id)).unwrap()
+    };
+
+    // Ana has an arrow to A, but not to C.
+    assert_eq!(label_to(4), "");
+    assert_eq!(label_to(6), "digest v1");
+}
