@@ -3,7 +3,7 @@
 use super::invariants::{ACCURATE, IN_TIME};
 use super::trace::format_seconds;
 use super::{FailureDetector, LAB, Metric};
-use hb_sim::{History, Micros, Random, Run};
+use hb_sim::{History, Micros, Random, Run, World};
 
 hb_test_support::lab_helpers!(FailureDetector);
 
@@ -95,4 +95,13 @@ fn a_barely_late_detection_is_not_rounded_to_the_limit() {
     let explanation = explanation_of(&link);
     assert_eq!(explanation.callout.unwrap(), "Detection takes 5.01 s, over the 5 s limit.");
     assert!(explanation.headline.contains("takes 5.01 s"));
+}
+
+#[test]
+fn a_short_pause_is_not_rounded_to_zero() {
+    let history = simulate("scenario=pause;pause=2ms;uptime=60s;at=end");
+    let narration: String =
+        history.entries().iter().map(|entry| history.start().describe(&entry.event)).collect();
+
+    assert!(narration.contains("The server pauses for 2 ms."), "{narration}");
 }

@@ -137,7 +137,7 @@ impl World for FailureDetector {
                 format!("Heartbeat {number} arrives too late and is ignored.")
             }
             Event::Lost(number) => format!("Heartbeat {number} is lost."),
-            Event::Paused(length) => format!("The server pauses for {}.", format_seconds(length)),
+            Event::Paused(length) => format!("The server pauses for {length}."),
             Event::FalseAlarm(wait) => {
                 format!(
                     "False alarm: the monitor suspects the server after {} of silence, but the \
