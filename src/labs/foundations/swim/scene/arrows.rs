@@ -80,7 +80,8 @@ impl Arrows<'_> {
         let moment = self.moment;
         let route = self.layout.route(moment.prober, moment.target);
         let has_crashed = moment.world.status(moment.target) == Status::Crashed;
-        let is_cut = moment.world.blocked_links().contains(&(moment.prober, moment.target));
+        let blocked = moment.world.blocked_links();
+        let is_cut = blocked.contains(&(moment.prober, moment.target));
         let ack = self.hop(moment.target, moment.prober);
 
         // An ack from before a crash would look like an answer from the crashed member.
@@ -107,7 +108,12 @@ impl Arrows<'_> {
         let (text, tone) = match ack {
             Some(ack) if ack.loss.is_some() => ("Ack lost", Tone::Red),
             Some(_) => ("Ack: “Yes”", ACK),
-            None if ping.loss == Some(DropReason::Partition) => ("Bad link drops ping", Tone::Red),
+            None if ping.loss == Some(DropReason::Partition) => {
+                // A partition and a single bad link drop a message for the same recorded reason.
+                let both_ways = [(ping.from, ping.to), (ping.to, ping.from)];
+                let is_only_cut = is_cut && blocked.iter().all(|link| both_ways.contains(link));
+                (if is_only_cut { "Bad link drops ping" } else { "Ping blocked" }, Tone::Red)
+            }
             None if ping.loss.is_some_and(|reason| reason != DropReason::Down) => {
                 ("Ping lost", Tone::Red)
             }

@@ -96,7 +96,7 @@ const SECOND_SUSPICION: &str = "probe-order=random;members=12;delay=100ms;\
 
 #[test]
 fn a_false_death_shows_its_own_probe_and_not_a_refuted_one() {
-    assert_eq!(text(SECOND_SUSPICION, "ack").unwrap(), "Bad link drops ping");
+    assert_eq!(text(SECOND_SUSPICION, "ack").unwrap(), "Ping blocked");
 }
 
 #[test]
@@ -201,4 +201,12 @@ fn only_accusers_that_are_still_in_the_group_are_counted() {
     let (lines, _) = wording::condition(&Moment::new(&history, history.end()), 6).unwrap();
 
     assert_eq!(lines, ["✗ 3 say dead"]);
+}
+
+#[test]
+fn a_ping_lost_to_a_partition_is_not_blamed_on_the_bad_link() {
+    // The bad link is from A to D, but the drawn ping is from E.
+    let link = "scenario=bad-link;retransmits=1;do=1ms:cut:n1-n4,628574us:partition:n4;at=end";
+
+    assert_eq!(text(link, "ack").unwrap(), "Ping blocked");
 }
