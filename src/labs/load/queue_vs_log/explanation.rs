@@ -40,6 +40,9 @@ impl Finding {
             Self::Missed { worker } => {
                 format!("Nothing is stored, so {} can’t catch up.", names::worker(worker))
             }
+            Self::SeveralMissed { workers } => {
+                format!("Nothing is stored, so {workers} workers lost copies.")
+            }
             Self::AcknowledgedEarly { message } => {
                 format!("{} was acknowledged too early.", name(message))
             }

@@ -1,5 +1,7 @@
 //! What each system has done with the messages so far, and why.
 
+use std::collections::BTreeSet;
+
 use hb_sim::{History, Micros};
 
 use super::deliveries::{Progress, Status};
@@ -20,6 +22,10 @@ pub(super) enum Finding {
     /// A topic dropped a subscriber's copy.
     Missed {
         worker: usize,
+    },
+    /// A topic dropped the copies of more than one subscriber.
+    SeveralMissed {
+        workers: usize,
     },
     /// A delivery failed after it had been acknowledged.
     AcknowledgedEarly {
@@ -91,12 +97,21 @@ fn finding(system: &System<'_>) -> Option<Finding> {
     let dead_letter = system.with_fate(Fate::DeadLettered).next();
 
     match (system.model(), lost, dead_letter) {
-        (Model::Topic, ..) => lost.map(|receipt| Finding::Missed { worker: receipt.row }),
+        (Model::Topic, ..) => topic_finding(system),
         (_, Some(receipt), _) => Some(Finding::AcknowledgedEarly { message: receipt.message }),
         (_, _, Some(receipt)) => Some(Finding::DeadLettered { message: receipt.message }),
         (Model::Queue, ..) => queue_finding(system),
         (Model::Log, ..) => log_finding(system),
     }
+}
+
+fn topic_finding(system: &System<'_>) -> Option<Finding> {
+    let workers: BTreeSet<_> = system.with_fate(Fate::Lost).map(|receipt| receipt.row).collect();
+    if workers.len() > 1 {
+        return Some(Finding::SeveralMissed { workers: workers.len() });
+    }
+
+    workers.first().map(|&worker| Finding::Missed { worker })
 }
 
 fn queue_finding(system: &System<'_>) -> Option<Finding> {

@@ -52,7 +52,7 @@ fn check_causes(sample: &Sample<'_, QueueVsLog>, recording: &Recording, finding:
     };
 
     let is_confirmed = match finding {
-        Finding::Missed { .. } => {
+        Finding::Missed { .. } | Finding::SeveralMissed { .. } => {
             has_had(Change::Fault(FaultKind::Crash)) || params.poison.is_some()
         }
         Finding::AcknowledgedEarly { message } => {

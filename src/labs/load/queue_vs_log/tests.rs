@@ -4,6 +4,7 @@ use hb_service_sim::Ack;
 use hb_sim::{Random, Run, World};
 
 use super::deliveries::progress;
+use super::outcome::Outcome;
 use super::world::DURATION;
 use super::{LAB, Metric, Model, QueueVsLog};
 
@@ -86,4 +87,12 @@ fn a_loss_is_reported_before_its_interval_ends() {
 fn the_headline_claims_order_only_per_key() {
     let headline = explanation_of("scenario=sticky;at=end").headline;
     assert_eq!(headline, "Log: done at 66 s, in order per key.");
+}
+
+#[test]
+fn a_topic_counts_every_worker_that_lost_copies() {
+    let history =
+        simulate("scenario=sticky;models=all;messages=12;do=7us:crash:n1,18000004us:restart:n1");
+    let reasons = Outcome::at(&history, DURATION).reasons(&history.last().params);
+    assert_eq!(reasons[2].as_deref(), Some("Nothing is stored, so 2 workers lost copies."));
 }
