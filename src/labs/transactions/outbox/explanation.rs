@@ -37,7 +37,7 @@ impl Outcome {
             Fate::NeverPlaced => Explanation::new(format!(
                 "Order {order} was never placed: no row, no message, no shipment."
             ))
-            .with_callout(format!("Order {order} wasn’t saved, so it doesn’t ship.")),
+            .with_callout(format!("Order {order} was neither saved nor published.")),
             Fate::Shipped => Explanation::new("Every order so far has shipped exactly once.")
                 .with_callout("The order is saved, and has shipped once."),
             Fate::NotArrived => Explanation::new("No orders have arrived yet."),

@@ -189,7 +189,7 @@ fn the_callout_names_the_one_order_that_was_not_saved() {
     assert_eq!(callout, "The database rejected order 4711.");
 
     let callout = explanation_of("strategy=outbox;crash-line=1;at=end").callout.unwrap();
-    assert_eq!(callout, "Order 4711 wasn’t saved, so it doesn’t ship.");
+    assert_eq!(callout, "Order 4711 was neither saved nor published.");
 }
 
 #[test]
@@ -239,4 +239,12 @@ fn the_table_marks_a_second_shipment_but_not_a_second_message() {
     let context = Context::simulate(&parse_run("scenario=outbox;at=end"));
     let tables = tables::records(&context.frame().unwrap());
     assert_eq!(tables[0].rows, [["4711", "1", "2", "✗ 2"], ["4712", "1", "1", "1"]]);
+}
+
+#[test]
+fn a_missing_row_is_not_blamed_when_the_message_goes_first() {
+    let link = "scenario=rejected-commit;crash-line=1;loss=2pct;\
+                do=120007us:pause:n4,120009us:resume:n4;at=end";
+    let callout = explanation_of(link).callout.unwrap();
+    assert_eq!(callout, "Order 4711 was neither saved nor published.");
 }
