@@ -85,6 +85,7 @@ const fn callout(finding: Finding) -> &'static str {
         Finding::CrashedAndExhausted => "Web is down, and product is stuck on delivery.",
         Finding::WebRejects => "Each call that web rejects is a failed page.",
         Finding::StillOpen => "Delivery is back, but the breaker is still open.",
+        Finding::OpenWhileDown => "Delivery is down, and the breaker rejects calls.",
         Finding::Open => "The open breaker fails calls fast, freeing workers.",
         Finding::HalfOpen => "A few trial calls test whether delivery is back.",
         Finding::NothingToCount => "Hung calls never fail, so the breaker stays closed.",

@@ -72,6 +72,8 @@ pub(super) enum Finding {
     WebRejects,
     /// Product's breaker is open, though delivery is healthy.
     StillOpen,
+    /// Product's breaker is open, but delivery is down, so its calls would fail fast anyway.
+    OpenWhileDown,
     Open,
     HalfOpen,
     /// Calls hang with no timeout, behind a closed breaker.
@@ -179,6 +181,9 @@ fn rejection(moment: &Moment<'_>) -> Option<Finding> {
     match product.breaker? {
         BreakerState::Open if delivery.failure.is_none() => Some(Finding::StillOpen),
         BreakerState::Open if moment.queued > 0 => Some(Finding::Queueing),
+        BreakerState::Open if delivery.failure == Some(FailureMode::Down) => {
+            Some(Finding::OpenWhileDown)
+        }
         BreakerState::Open => Some(Finding::Open),
         BreakerState::HalfOpen => Some(Finding::HalfOpen),
         BreakerState::Closed => None,

@@ -58,7 +58,9 @@ fn check_causes(sample: &Sample<'_, Store>, outcome: &Outcome) {
         Finding::CallerCrashed | Finding::FailsFast => faults.contains(&FaultKind::Crash),
         Finding::CrashedAndExhausted => faults.contains(&FaultKind::Crash) && outcome.blocked > 0,
         Finding::WebRejects => has_entered(outer, BreakerState::Open) || has_filled(outer),
-        Finding::StillOpen | Finding::Open => has_entered(inner, BreakerState::Open),
+        Finding::StillOpen | Finding::OpenWhileDown | Finding::Open => {
+            has_entered(inner, BreakerState::Open)
+        }
         Finding::HalfOpen | Finding::Reclosed => has_entered(inner, BreakerState::HalfOpen),
         Finding::NothingToCount | Finding::AllStuck => faults.contains(&FaultKind::Pause),
         Finding::BulkheadHolds => has_filled(inner),

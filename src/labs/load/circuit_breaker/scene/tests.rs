@@ -152,3 +152,14 @@ fn a_crash_does_not_hide_a_cascade() {
     let scene = draw(&history, Micros(11_900_001), Canvas::Wide);
     assert_eq!(scene.text_of("callout").unwrap(), "Web is down, and product is stuck on delivery.");
 }
+
+#[test]
+fn a_breaker_frees_no_workers_while_delivery_is_down() {
+    let history =
+        simulate("scenario=breaker;threshold=25pct;do=700001us:crash:n3,3500002us:restart:n3");
+    let scene = draw(&history, Micros(3_500_001), Canvas::Wide);
+    assert_eq!(
+        scene.text_of("callout").unwrap(),
+        "Delivery is down, and the breaker rejects calls."
+    );
+}
