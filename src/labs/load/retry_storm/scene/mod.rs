@@ -205,7 +205,9 @@ fn queue(scene: &mut Scene, moment: &Moment<'_>, layout: &Layout) {
     let name = match moment.queued() {
         0 => Label::note("empty queue", station.queue.center()),
         queued => {
-            let text = format!("{} queued", format::number(queued as f64));
+            let is_lifo = matches!(moment.config.get(params::DISCIPLINE), params::Discipline::Lifo);
+            let order = if is_lifo { layout.canvas.pick("", " (LIFO)") } else { "" };
+            let text = format!("{} queued{order}", format::number(queued as f64));
             Label::new(text, station.queue.above(12.0), red_or(Tone::Ink))
         }
     };

@@ -159,3 +159,11 @@ fn a_bursts_errors_include_its_timeouts() {
     assert_eq!(scene.text_of("successes/rate").unwrap(), "✓ 248 served");
     assert_eq!(scene.text_of("failures/rate").unwrap(), "✗ 3,752 errors");
 }
+
+#[test]
+fn a_backlog_that_new_requests_skip_is_labeled_lifo() {
+    let scene = last_scene(
+        "scenario=storm;writers=40;discipline=lifo;do=1900001us:crash:n1,3800002us:restart:n1",
+    );
+    assert_eq!(scene.text_of("queue/name").unwrap(), "446 queued (LIFO)");
+}
