@@ -1,6 +1,8 @@
 //! The messages in flight.
 
-use hb_diagram::scene::{self, Align, Canvas, Dot, Label, Pill, Point, Rect, Route, Target, Tone};
+use hb_diagram::scene::{
+    self, Align, Canvas, Dot, Edge, Label, Pill, Point, Rect, Route, Target, Tone,
+};
 use hb_sim::protocol::NodeId;
 use hb_sim::{ActionTarget, Micros};
 
@@ -105,6 +107,15 @@ impl Painter<'_> {
         })
     }
 
+    /// Lifts a message to `replica` out of the row of titles, if even its dot would cover text.
+    fn clear_of_title(&self, point: Point, replica: NodeId) -> Point {
+        if self.scene.has_room_for(Rect::around(point, 2.0 * DOT_RADIUS, 2.0 * DOT_RADIUS)) {
+            return point;
+        }
+        let top = self.layout.quorum(replica, replica, Edge::Top).top;
+        Point::new(point.x, point.y.min(top))
+    }
+
     /// Returns the messages to draw, oldest first.
     fn flights(&self, at: Micros, labeled: &[NodeId]) -> Vec<Flight> {
         let is_narrow = self.layout.canvas == Canvas::Narrow;
@@ -135,9 +146,15 @@ impl Painter<'_> {
                 _ => (label.text, WRITE),
             };
             let is_write = matches!(envelope.message, Message::Write { .. });
+            let is_between_replicas = envelope.from > CLIENTS && envelope.to > CLIENTS;
+            let point = route.point_at(END_MARGIN + progress * (1.0 - 2.0 * END_MARGIN));
             flights.push(Flight {
                 id: envelope.id,
-                center: route.point_at(END_MARGIN + progress * (1.0 - 2.0 * END_MARGIN)),
+                center: if is_between_replicas {
+                    self.clear_of_title(point, envelope.to)
+                } else {
+                    point
+                },
                 text,
                 tone,
                 is_reply: label.reply,

@@ -188,3 +188,18 @@ fn a_digest_shrinks_only_where_it_would_cover_an_arrowhead() {
     assert_eq!(label_to(4), "");
     assert_eq!(label_to(6), "digest v1");
 }
+
+#[test]
+fn a_digest_passes_above_the_title_of_the_write_quorum() {
+    let history = simulate(
+        "scenario=anti-entropy;compare=off;do=0ms:cut:n1-n6,158380us:partition:n1,200005us:heal",
+    );
+    let layout = Layout { canvas: Canvas::Wide, columns: 3, has_second_reader: false };
+    let on_border = format!(",{:.1}px)", layout.quorum(4, 5, Edge::Top).top);
+
+    let parts = draw(&history, Micros(200_004), layout.canvas).into_elements();
+    let lifted = parts.filter(|(key, element)| {
+        key.starts_with("message/") && format!("{element:?}").contains(&on_border)
+    });
+    assert_eq!(lifted.count(), 2);
+}
