@@ -111,11 +111,14 @@ impl Layout<'_> {
         const GAP: f64 = 4.0;
         /// How far each end leans toward the other, so that the links of one node stay apart.
         const LEAN: f64 = 0.09;
+        /// The most that a link leans at an acceptor, as a share of its column's width.
+        const MAX_LEAN: f64 = 0.3;
 
         let start = self.proposer(proposer).below(GAP);
         let end = self.acceptor(acceptor).above(GAP);
         let shift = LEAN * (end.x - start.x);
-        Route::straight(start.offset(shift, 0.0), end.offset(-shift, 0.0))
+        let limit = MAX_LEAN * self.column(acceptor).width();
+        Route::straight(start.offset(shift, 0.0), end.offset(-shift.clamp(-limit, limit), 0.0))
     }
 
     /// Returns the path of a reported vote, which curves up from an acceptor to clear the link.

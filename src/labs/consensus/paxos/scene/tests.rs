@@ -72,3 +72,21 @@ fn a_rejected_proposer_is_not_credited_with_its_rivals_ballot() {
     let scene = draw(&history, rejection.unwrap().at, Canvas::Wide);
     assert!(scene.description().contains("Proposer 1 is backing off."));
 }
+
+#[test]
+fn a_link_ends_over_its_own_acceptor() {
+    let history = simulate(
+        "scenario=moved-command;numbered=on;acceptors=6;do=25ms:drop:m13,25ms:drop:m14,\
+         25ms:drop:m15,25ms:crash:n1,75ms:restart:n1,30019us:crash:n4",
+    );
+    let params = history.last().protocol().params();
+    let layout = Layout { canvas: Canvas::Wide, params };
+
+    for proposer in 1..=params.proposers {
+        for acceptor in params.acceptor_ids() {
+            let icon = layout.acceptor(acceptor);
+            let tip = layout.route(proposer, acceptor).point_at(1.0);
+            assert!((icon.left..icon.right).contains(&tip.x));
+        }
+    }
+}
