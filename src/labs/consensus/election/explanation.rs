@@ -68,6 +68,9 @@ impl Outcome {
             Situation::Stalled => Explanation::new(format!("{summary} The election has stalled."))
                 .with_callout("The election has stalled, and no leader is up.")
                 .violating(&[EVENTUAL_LEADER]),
+            Situation::Restarting => {
+                status.with_callout("Timeouts restart the election before it ends.")
+            }
             Situation::Circulating => {
                 status.with_callout("Each node forwards only IDs higher than its own.")
             }

@@ -50,6 +50,8 @@ pub enum Situation {
     AfterRivalClaims(NodeId),
     /// A node waits for a leader, and nothing more will happen.
     Stalled,
+    /// Nodes on the ring timed out during an election, and IDs were dropped as outdated.
+    Restarting,
     /// IDs are going around the ring.
     Circulating,
     /// A candidate is waiting for responses.
@@ -175,11 +177,26 @@ fn situation(history: &History<Cluster<Election>>, moment: &Moment) -> Situation
         },
         _ if lacks_quorum(moment) => Situation::Unwinnable,
         _ if leader_eventually_elected(world).is_err() => Situation::Stalled,
+        _ if has_token && !world.has_faults() && is_restarting(history, moment.at) => {
+            Situation::Restarting
+        }
         _ if has_token => Situation::Circulating,
         _ if has_candidate => Situation::Campaigning,
         (None, Some((_, leader))) => Situation::Silence(leader),
         (None, None) => Situation::Vacant,
     }
+}
+
+/// Returns whether, since the ring last elected a leader, a waiting node timed out and a token was
+/// then dropped as outdated.
+fn is_restarting(history: &History<Cluster<Election>>, at: Micros) -> bool {
+    const GAVE_UP: ElectionReason = ElectionReason::LeaderTimeout(Role::Waiting);
+
+    let newest_first = history.events_until(at).rev().filter_map(|event| event.note);
+    newest_first
+        .take_while(|note| !matches!(note, Note::Ring(RingNote::Elected(_))))
+        .skip_while(|note| !matches!(note, Note::Ring(RingNote::Outdated(..))))
+        .any(|note| matches!(note, Note::Ring(RingNote::ElectionStarted(GAVE_UP, _))))
 }
 
 fn mandate(history: &History<Cluster<Election>>, moment: &Moment, leader: NodeId) -> Mandate {

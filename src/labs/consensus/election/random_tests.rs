@@ -8,6 +8,7 @@ use super::lease::LeaseNote;
 use super::narration::Note;
 use super::outcome::{Mandate, Outcome, Situation};
 use super::protocol::Role;
+use super::ring::RingNote;
 use super::writes::WriteNote;
 use super::{Algorithm, Election, scene};
 
@@ -70,6 +71,9 @@ fn check_causes(sample: &ElectionSample<'_>) {
             has_won(leader) && history.is_violated(ONE_SELF_DECLARED_LEADER, at)
         }
         Situation::Stalled => world.in_flight().next().is_none(),
+        Situation::Restarting => history
+            .events_until(at)
+            .any(|event| matches!(event.note, Some(Note::Ring(RingNote::Outdated(..))))),
         Situation::Unwinnable
         | Situation::Circulating
         | Situation::Campaigning

@@ -106,3 +106,10 @@ fn a_three_way_partition_leaves_no_majority() {
     let link = "scenario=split-brain;lease=on;do=0ms:partition:n1,1ms:partition:n2.n3;at=8s";
     assert_eq!(text(link, "callout").unwrap(), "No candidate can get 3 votes.");
 }
+
+#[test]
+fn a_short_timeout_keeps_restarting_a_ring_election() {
+    let link = "scenario=ring;jitter=10pct;leader-timeout=2ms;\
+                do=266364us:pause:n2,293747us:resume:n2;at=end";
+    assert_eq!(text(link, "callout").unwrap(), "Timeouts restart the election before it ends.");
+}
