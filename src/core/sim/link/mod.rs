@@ -21,7 +21,7 @@ use percent_encoding::percent_decode_str;
 
 use super::declaration::Scenario;
 use super::lab::Lab;
-use super::parameter::{Unit, quote};
+use super::parameter::{Parameter, Unit, quote};
 use super::run::Run;
 use super::unit::Parsed;
 use hb_theory::time::Micros;
@@ -250,13 +250,12 @@ fn find<'a>(pairs: &[(&str, &'a str)], name: &str) -> Option<&'a str> {
 /// Applies a link's pairs to a base run. Parameters go first, because they determine which nodes
 /// actions can target.
 fn apply(mut run: Run, pairs: &[(&str, &str)], notices: &mut Notices) -> Run {
-    for (key, value) in pairs {
-        match *key {
-            "seed" => apply_seed(&mut run, value, notices),
-            "input" => apply_input(&mut run, value, notices),
-            key if RESERVED_KEYS.contains(&key) => {}
-            id => apply_parameter(&mut run, id, value, notices),
-        }
+    if let Some(seed) = find(pairs, "seed") {
+        apply_seed(&mut run, seed, notices);
+    }
+    apply_parameters(&mut run, pairs, notices);
+    if let Some(input) = find(pairs, "input") {
+        apply_input(&mut run, input, notices);
     }
 
     match find(pairs, "do") {
@@ -323,16 +322,32 @@ fn apply_input(run: &mut Run, text: &str, notices: &mut Notices) {
     }
 }
 
-fn apply_parameter(run: &mut Run, id: &str, text: &str, notices: &mut Notices) {
-    let current = run.config.iter().find(|(parameter, _)| parameter.id == id);
-    let Some((parameter, previous)) = current else {
-        notices.push(format!("Unknown parameter {} was ignored.", quote(id)));
-        return;
-    };
+fn apply_parameters(run: &mut Run, pairs: &[(&str, &str)], notices: &mut Notices) {
+    let mut invalid = Vec::new();
+    for (id, text) in pairs.iter().filter(|(key, _)| !RESERVED_KEYS.contains(key)) {
+        if let Err(error) = run.config.set_text(id, text) {
+            invalid.push((*id, error));
+        }
+    }
 
-    if let Err(error) = run.config.set_text(id, text) {
-        let used = parameter.display(error.nearest.unwrap_or(previous));
-        notices.push(format!("{}; using {used}.", error.reason));
+    // One parameter can limit another, so the values in use are known only after all are set.
+    for (id, error) in invalid {
+        notices.push(match run.config.iter().find(|(parameter, _)| parameter.id == id) {
+            Some((parameter, _)) => {
+                format!("{}; using {}.", error.reason, describe_value_in_use(run, parameter))
+            }
+            None => format!("Unknown parameter {} was ignored.", quote(id)),
+        });
+    }
+}
+
+fn describe_value_in_use(run: &Run, parameter: &Parameter) -> String {
+    let value = run.lab.effective_value(&run.config, parameter);
+    match (run.lab.upper_bound)(&run.config, parameter) {
+        Some(bound) if bound < value => {
+            format!("{}, the most that the other settings allow", parameter.display(bound))
+        }
+        _ => parameter.display(value),
     }
 }
 

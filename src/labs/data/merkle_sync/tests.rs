@@ -73,3 +73,11 @@ fn the_sliders_stop_at_the_size_of_the_tree() {
     assert_eq!(bound("keys=8", "levels"), Some(3));
     assert_eq!(bound("keys=1024", "levels"), Some(10));
 }
+
+#[test]
+fn a_link_that_asks_for_too_many_levels_is_told_the_real_depth() {
+    for link in ["keys=8;levels=20", "levels=20;keys=8"] {
+        let notice = hb_sim::link::decode(&LAB, link).notices[0].to_string();
+        assert!(notice.ends_with("using 3, the most that the other settings allow."), "{notice}");
+    }
+}
