@@ -56,9 +56,13 @@ pub fn stats(history: &History<Timeouts>, at: Micros) -> Vec<Stat> {
     let tone = |is_acceptable| if is_acceptable { Tone::Ink } else { Tone::Red };
 
     let unit = params.unit_name();
+    let rate = share(stats.false_timeouts, stats.pages);
     // A call that a retry rescues had a false timeout too, but only failures are counted.
-    let verb = if params.retries > 0 && stats.pages > 0 { "fail " } else { "" };
-    let failing = format!("{verb}{} of {unit}", share(stats.false_timeouts, stats.pages));
+    let failing = if params.retries > 0 && stats.pages > 0 {
+        format!("{rate} failed")
+    } else {
+        format!("{rate} of {unit}")
+    };
     let mut shown =
         vec![Stat::new("False timeouts", failing, tone(stats.false_timeouts_are_rare()))];
 

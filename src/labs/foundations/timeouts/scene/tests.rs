@@ -116,5 +116,5 @@ fn the_timeout_line_crosses_no_label() {
 fn with_retries_the_false_timeout_rate_says_that_it_counts_failures() {
     let history = simulate("scenario=percentile;retries=3;length=50s");
 
-    assert_eq!(stats(&history, history.end())[0].value, "fail 0% of calls");
+    assert_eq!(stats(&history, history.end())[0].value, "0% failed");
 }
