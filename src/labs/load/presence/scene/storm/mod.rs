@@ -263,8 +263,8 @@ impl Painter<'_> {
             (0, None) => return,
             (updates, _) => (format!("{} updates", format_thousands(updates)), Tone::Red),
         };
-        let y = self.layout.online(0).center().y - self.layout.line_height() / 2.0;
-        let anchor = Point::new(self.layout.queue.left, y);
+        // The second line can be long, so it passes below the label of the phones in this row.
+        let anchor = Point::new(self.layout.queue.left, self.layout.online(0).center().y);
         self.label("contacts/name", "Contacts get", anchor, Align::Start, CONTACTS);
         self.label("contacts/updates", text, self.next_line(anchor), Align::Start, tone);
     }
