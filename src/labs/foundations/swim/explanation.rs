@@ -81,7 +81,7 @@ fn with_mistake(result: String, mistake: Option<Mistake>) -> Explanation {
     };
 
     let member = Letter(member);
-    let probes = if had_helpers { "Direct and indirect probes" } else { "One direct probe" };
+    let probes = if had_helpers { "Direct and indirect probes" } else { "A direct probe" };
     let pause = if was_paused { " while it was paused" } else { "" };
     let refutation = match rushed_by {
         Some(accuser) => format!(", and {}’s suspicion timer fired early", Letter(accuser)),
