@@ -84,6 +84,7 @@ const fn callout(finding: Finding) -> &'static str {
         Finding::CallerCrashed => "Every page fails without the crashed service.",
         Finding::CrashedAndExhausted => "Web is down, and product is stuck on delivery.",
         Finding::WebRejects => "Each call that web rejects is a failed page.",
+        Finding::FalseAlarm => "Even healthy calls timed out, tripping the breaker.",
         Finding::StillOpen => "Delivery is back, but the breaker is still open.",
         Finding::OpenWhileDown => "Delivery is down, and the breaker rejects calls.",
         Finding::Open => "The open breaker fails calls fast, freeing workers.",

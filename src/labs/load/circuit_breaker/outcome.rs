@@ -70,6 +70,8 @@ pub(super) enum Finding {
     CrashedAndExhausted,
     /// Web's breaker or bulkhead rejects its calls to product.
     WebRejects,
+    /// Web's breaker rejects calls, and timeouts had opened it before any fault.
+    FalseAlarm,
     /// Product's breaker is open, though delivery is healthy.
     StillOpen,
     /// Product's breaker is open, but delivery is down, so its calls would fail fast anyway.
@@ -171,10 +173,15 @@ fn status(store: &Store, moment: &Moment<'_>) -> Status {
 fn rejection(moment: &Moment<'_>) -> Option<Finding> {
     let [web, product, delivery] = &moment.services;
 
+    let has_tripped = web.breaker.is_some_and(|breaker| breaker != BreakerState::Closed);
+    if has_tripped && had_false_alarm(moment.snapshot.recording, moment.snapshot.at) {
+        return Some(Finding::FalseAlarm);
+    }
+
     // Product passes its own bulkhead's rejections on to web, if it has no fallback.
     let [outer, inner] =
         [web, product].map(|caller| caller.attempts.failed_with(Failure::BulkheadFull));
-    if outer > inner || web.breaker.is_some_and(|breaker| breaker != BreakerState::Closed) {
+    if outer > inner || has_tripped {
         return Some(Finding::WebRejects);
     }
 
@@ -188,6 +195,22 @@ fn rejection(moment: &Moment<'_>) -> Option<Finding> {
         BreakerState::HalfOpen => Some(Finding::HalfOpen),
         BreakerState::Closed => None,
     }
+}
+
+/// Returns whether web's calls timed out, and its breaker opened, before the first fault.
+fn had_false_alarm(recording: &Recording, at: Micros) -> bool {
+    let Some(call) = WEB.outgoing(recording) else { return false };
+    let healthy_until = recording
+        .events_until(at)
+        .iter()
+        .find(|event| matches!(event.change, Change::Fault(_)))
+        .map_or(at, |fault| fault.at);
+
+    let timeouts = Period::so_far(recording, healthy_until)
+        .sum(call, |stats| stats.failed_with(Failure::Timeout));
+    timeouts > 0
+        && world::breaker_changes(recording, WEB, healthy_until)
+            .any(|state| state == BreakerState::Open)
 }
 
 /// Finds why workers are or aren't blocked. A defense that fails or holds comes first.

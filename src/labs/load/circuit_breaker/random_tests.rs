@@ -58,6 +58,7 @@ fn check_causes(sample: &Sample<'_, Store>, outcome: &Outcome) {
         Finding::CallerCrashed | Finding::FailsFast => faults.contains(&FaultKind::Crash),
         Finding::CrashedAndExhausted => faults.contains(&FaultKind::Crash) && outcome.blocked > 0,
         Finding::WebRejects => has_entered(outer, BreakerState::Open) || has_filled(outer),
+        Finding::FalseAlarm => has_entered(outer, BreakerState::Open),
         Finding::StillOpen | Finding::OpenWhileDown | Finding::Open => {
             has_entered(inner, BreakerState::Open)
         }

@@ -163,3 +163,15 @@ fn a_breaker_frees_no_workers_while_delivery_is_down() {
         "Delivery is down, and the breaker rejects calls."
     );
 }
+
+#[test]
+fn a_hang_does_not_hide_a_timeout_that_is_too_short() {
+    let history = simulate(
+        "scenario=wrong-call;length=24s;timeout=2ms;do=15250001us:crash:n1,18102002us:restart:n1",
+    );
+    let scene = draw(&history, Micros::from_secs(24), Canvas::Wide);
+    assert_eq!(
+        scene.text_of("callout").unwrap(),
+        "Even healthy calls timed out, tripping the breaker."
+    );
+}
