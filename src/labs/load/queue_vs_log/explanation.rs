@@ -65,7 +65,10 @@ impl Finding {
             Self::OwnerCrashed { worker } => {
                 format!("No one has taken over from {} yet.", names::worker(worker))
             }
-            Self::Blocked { message } => {
+            Self::Blocked { message, waiting } if waiting > 1 => {
+                format!("{} failed, and blocks {waiting} partitions.", name(message))
+            }
+            Self::Blocked { message, .. } => {
                 format!("{} failed, and blocks its partition.", name(message))
             }
             Self::Replayed { at } => format!("A replay at {at} rewound the offsets."),

@@ -52,6 +52,8 @@ pub(super) enum Finding {
     /// A poison message is at a partition's offset.
     Blocked {
         message: usize,
+        /// How many partitions have messages waiting for the worker that is retrying it.
+        waiting: usize,
     },
     Replayed {
         at: Micros,
@@ -148,7 +150,18 @@ fn log_finding(system: &System<'_>) -> Option<Finding> {
         return Some(Finding::OwnerCrashed { worker: stalled.owner? });
     }
     if let Some(blocked) = partitions().find(|partition| system.is_poisoned(partition)) {
-        return Some(Finding::Blocked { message: blocked.next()? });
+        let message = blocked.next()?;
+        let is_retrying = |worker: usize| {
+            system
+                .in_progress()
+                .any(|delivery| delivery.worker == worker && delivery.message == message)
+        };
+        let waiting = partitions()
+            .filter(|partition| {
+                partition.next().is_some() && partition.owner.is_some_and(is_retrying)
+            })
+            .count();
+        return Some(Finding::Blocked { message, waiting });
     }
     if let Some(at) = system.replayed_at() {
         return Some(Finding::Replayed { at });

@@ -76,7 +76,7 @@ fn check_causes(sample: &Sample<'_, QueueVsLog>, recording: &Recording, finding:
             .faults_at(now)
             .iter()
             .any(|(node, faults)| node.instance == worker && faults.contains(&FaultKind::Crash)),
-        Finding::Blocked { message } => params.poison == Some(message),
+        Finding::Blocked { message, .. } => params.poison == Some(message),
         Finding::TookOver { worker, at, .. } => {
             assigned(at).any(|event| event.node.instance == worker)
         }

@@ -96,3 +96,9 @@ fn a_topic_counts_every_worker_that_lost_copies() {
     let reasons = Outcome::at(&history, DURATION).reasons(&history.last().params);
     assert_eq!(reasons[2].as_deref(), Some("Nothing is stored, so 2 workers lost copies."));
 }
+
+#[test]
+fn a_poison_message_blocks_all_of_its_workers_partitions() {
+    let link = "scenario=assignors;poison=6;topics=2;do=5000001us:crash:n2;at=end";
+    assert_eq!(explanation_of(link).callout.unwrap(), "m6 failed, and blocks 6 partitions.");
+}
