@@ -16,7 +16,7 @@ pub fn views() -> Views {
     Views::new([
         View::scene("Windows", scene::draw, scene::stats)
             .with_hint("Select the phone, the watermark, the windows, or the dashboard."),
-        View::editor("times", "Event vs. arrival time", Editor::Scores)
+        View::editor("times", "Arrival times", Editor::Scores)
             .with_hint("Drag a score, or focus it and use the arrow keys.")
             .with_legend(LEGEND),
     ])
