@@ -106,7 +106,12 @@ impl Finding {
             Self::NeverInvalidated => "A write leaves the old value in the cache.",
             Self::StaleSet => "A slow read put an old value back in the cache.",
             Self::StaleRead => "A read got a value from before the latest write.",
-            Self::FailedInCrash => "Requests failed between a crash and a restart.",
+            Self::FailedInCrash { has_timeouts: true } => {
+                "Requests failed in a crash. Others timed out."
+            }
+            Self::FailedInCrash { has_timeouts: false } => {
+                "Requests failed between a crash and a restart."
+            }
             Self::SlowDatabase => "The database is slow, and requests timed out.",
             Self::Queueing => "Queries for many keys wait for a connection.",
             Self::TimedOut => "Misses timed out waiting for the database.",

@@ -67,7 +67,10 @@ pub(super) enum Finding {
     /// Reads are stale, for one of several possible reasons.
     StaleRead,
     /// Requests were refused or aborted by something that has since restarted.
-    FailedInCrash,
+    FailedInCrash {
+        /// Whether other requests have timed out.
+        has_timeouts: bool,
+    },
     /// Requests have timed out, and the database is slow.
     SlowDatabase,
     /// Queries for many keys are waiting for connections.
@@ -178,9 +181,11 @@ fn harm(lab: &Caching, recording: &Recording, at: Micros) -> Option<Finding> {
             .into_iter()
             .flat_map(|scope| period.failures(scope))
             .any(|(failure, _)| matches!(failure, Failure::Unavailable | Failure::Reset));
+        let has_timeouts =
+            period.sum(Scope::Overall, |stats| stats.failed_with(Failure::Timeout)) > 0;
         match most_common {
             Failure::Timeout => is_slow.then_some(Finding::SlowDatabase),
-            _ => has_crash_failures.then_some(Finding::FailedInCrash),
+            _ => has_crash_failures.then_some(Finding::FailedInCrash { has_timeouts }),
         }
     }
 }

@@ -61,7 +61,11 @@ fn check_causes(sample: &Sample<'_, World>, traffic: &Traffic) {
         Finding::LostWrites => sample.has_action("flush") || sample.has_action("crash"),
         Finding::NeverInvalidated | Finding::StaleRead => sample.world.params.has_writes(),
         Finding::StaleSet => traffic.waits > 0,
-        Finding::FailedInCrash => sample.has_action("crash") && sample.has_action("restart"),
+        Finding::FailedInCrash { has_timeouts } => {
+            sample.has_action("crash")
+                && sample.has_action("restart")
+                && has_timeouts == (timeouts > 0)
+        }
         Finding::SlowDatabase => sample.has_action("slow") && timeouts > 0,
         Finding::Queueing => {
             recording.until(DATABASE, sample.at).busy.last

@@ -97,6 +97,14 @@ fn a_past_crash_is_not_blamed_on_misses() {
 }
 
 #[test]
+fn timeouts_after_a_restart_are_not_counted_as_part_of_the_crash() {
+    let link = "scenario=small-stampede;on-write=behind;\
+                do=2300001us:crash:n1,5600002us:restart:n1;at=end";
+    let callout = explanation_of(link).callout.unwrap();
+    assert_eq!(callout, "Requests failed in a crash. Others timed out.");
+}
+
+#[test]
 fn writes_are_counted_apart_from_reads() {
     let writes =
         |link| simulate(link).last().recording().report.total(super::world::WRITES).started;
