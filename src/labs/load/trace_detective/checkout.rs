@@ -38,6 +38,8 @@ impl Segment {
 /// One attempt to call a service.
 #[derive(Clone, Debug)]
 pub(super) struct Call {
+    /// The instance that it was sent to.
+    pub instance: Option<usize>,
     /// Its parts, in order.
     pub segments: Vec<Segment>,
     /// How long the caller waited.
@@ -80,6 +82,7 @@ impl Call {
             segment.start < segment.end && !(is_ordinary && span.served.is_some())
         };
         Self {
+            instance: span.node.map(|node| node.instance),
             segments: segments.into_iter().filter(is_shown).collect(),
             latency: latency(span),
             span: finished.minus(served),

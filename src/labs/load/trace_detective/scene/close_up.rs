@@ -66,7 +66,7 @@ impl CloseUp {
         Some(Self { loads, is_dashboard, is_split: investigation.config.get(SPLIT) })
     }
 
-    /// Adds the customer, the item that they are buying, and the instances under it.
+    /// Adds the customer, the popular item, and the instances under it.
     pub fn draw(&self, scene: &mut Scene, canvas: Canvas, checkout: &Checkout) {
         let size = canvas.pick(42.0, 64.0);
         let y = canvas.pick(30.0, 46.0);
@@ -75,7 +75,13 @@ impl CloseUp {
         let (outcome, tone) = wording::outcome(checkout, canvas);
         scene.add("customer", Actor::new(Icon::Person, customer, Tone::Purple));
         scene.add("customer/name", Label::name("Customer", customer));
-        scene.add("customer/call", Link::arrow(Route::between(customer, item), Tone::Blue));
+        let route = Route::between(customer, item);
+        if self.is_for_another_item(checkout) {
+            let text = canvas.pick("other item", "wants another item");
+            scene.add("customer/item", Label::note(text, route.point_at(0.5)));
+        } else {
+            scene.add("customer/call", Link::arrow(route, Tone::Blue));
+        }
         scene.add("outcome", Pill::status(outcome, customer, tone).filled());
         self.item(scene, canvas, item);
 
@@ -105,6 +111,14 @@ impl CloseUp {
         if self.is_split {
             bracket(scene, canvas, "Each Stock server holds part of the item’s stock", row);
         }
+    }
+
+    /// Returns whether the picture follows the hot key to one instance, but the checkout called
+    /// another.
+    fn is_for_another_item(&self, checkout: &Checkout) -> bool {
+        let row = checkout.rows.iter().find(|row| row.service == Self::SERVICE);
+        let load = row.and_then(|row| self.loads.get(row.calls.first()?.instance?));
+        !self.is_dashboard && !self.is_split && load.is_some_and(|load| !load.is_overloaded)
     }
 
     /// Adds what the calls are for, which is known only once the instances are compared.

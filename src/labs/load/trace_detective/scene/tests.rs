@@ -73,3 +73,16 @@ fn splitting_the_hot_key_empties_the_queue() {
     assert!(scene.description().ends_with("None is overloaded."));
     assert!(scene.text_of("outcome").unwrap().starts_with('✓'));
 }
+
+#[test]
+fn a_checkout_that_avoids_the_hot_key_is_not_drawn_in_its_queue() {
+    let link = "scenario=pager;heatmap=on;percentile=47";
+    let history = simulate(link);
+    for canvas in Canvas::ALL {
+        let scene = draw(&history, history.end(), canvas);
+        assert!(scene.text_of("customer/item").unwrap().ends_with("other item"));
+        assert_fits(&scene, link);
+    }
+
+    assert!(final_scene("scenario=pager;heatmap=on").text_of("customer/item").is_none());
+}
