@@ -6,7 +6,7 @@ use hb_diagram::scene::{
 use hb_sim::protocol::NodeId;
 use hb_sim::{ActionTarget, Micros};
 
-use super::{Painter, READ, WRITE, fitting};
+use super::{Painter, READ, WRITE, WRITER, fitting};
 use crate::quorum::nodes::CLIENTS;
 use crate::quorum::operations::{Progress, reads};
 use crate::quorum::{Message, price};
@@ -83,7 +83,8 @@ impl Painter<'_> {
             let key = format!("message/{}", flight.id);
             // Messages that are close together all shrink, so that no label covers a dot.
             let is_crowded = areas.iter().filter(|other| other.overlaps(*area)).count() > 1;
-            let is_in_the_way = flight.is_digest && self.covers_arrowhead(*area);
+            let is_in_the_way =
+                self.covers_cross(*area) || (flight.is_digest && self.covers_arrowhead(*area));
             if is_crowded || is_in_the_way || flight.is_explained {
                 let dot = Dot::new(flight.center, DOT_RADIUS, flight.tone).moving();
                 self.scene.add(key, if flight.is_reply { dot.hollow() } else { dot });
@@ -104,6 +105,21 @@ impl Painter<'_> {
     fn covers_arrowhead(&self, area: Rect) -> bool {
         self.replicas.iter().any(|replica| {
             replica.in_write_quorum && self.layout.writer_arrowhead(replica.id).overlaps(area)
+        })
+    }
+
+    /// Returns whether a label in `area` would cover the cross on a client's cut link.
+    fn covers_cross(&self, area: Rect) -> bool {
+        /// The share of the way along its route at which `Link::cut` draws the cross.
+        const POSITION: f64 = 0.65;
+        const SIZE: f64 = 7.0;
+
+        std::iter::once(WRITER).chain(self.reader()).any(|client| {
+            self.replicas.iter().any(|replica| {
+                let center = self.layout.link(client, replica.id).point_at(POSITION);
+                let cross = Rect::around(center, SIZE, SIZE);
+                !self.is_connected(client, replica.id) && cross.overlaps(area)
+            })
         })
     }
 

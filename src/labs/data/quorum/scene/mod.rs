@@ -147,15 +147,19 @@ impl Painter<'_> {
         }
     }
 
+    /// Returns whether a link works in both directions.
+    fn is_connected(&self, client: NodeId, replica: NodeId) -> bool {
+        let network = self.world.network();
+        network.can_reach(client, replica) && network.can_reach(replica, client)
+    }
+
     /// Draws `solid` if the replica is in the client's quorum, and otherwise a faint line.
     fn link(&mut self, client: NodeId, replica: &Replica, solid: Option<Route>) {
         const SOLID_WIDTH: f64 = 1.8;
         /// With more columns, a reader's links are too close together to select.
         const MAX_SELECTABLE: usize = 6;
 
-        let network = self.world.network();
-        let is_connected =
-            network.can_reach(client, replica.id) && network.can_reach(replica.id, client);
+        let is_connected = self.is_connected(client, replica.id);
         let route = self.layout.link(client, replica.id);
         let has_finished_read = client != WRITER && self.focus.freshness.is_some();
         let tone = if client == WRITER { WRITE } else { READ };

@@ -203,3 +203,13 @@ fn a_digest_passes_above_the_title_of_the_write_quorum() {
     });
     assert_eq!(lifted.count(), 2);
 }
+
+#[test]
+fn a_write_shrinks_where_it_would_cover_the_cross_on_a_cut_link() {
+    let history =
+        simulate("scenario=majority;fallback-timeout=10ms;do=2187us:partition:n4,2446us:heal");
+    let label_at = |at| draw(&history, Micros(at), Canvas::Wide).text_of("message/1").unwrap();
+
+    assert_eq!(label_at(2445), "");
+    assert_eq!(label_at(2446), "$25");
+}
