@@ -97,6 +97,11 @@ fn describe_cause(cause: Cause) -> String {
             deposit_amount(holder),
             client_name(waiter)
         ),
+        Cause::LostUnlock { holder, waiter } => format!(
+            "{}’s unlock message was lost, and {} is still waiting.",
+            client_name(holder),
+            client_name(waiter)
+        ),
         Cause::GaveUp(client) => format!(
             "{} has stopped, and that ${} deposit hasn’t arrived.",
             client_name(client),

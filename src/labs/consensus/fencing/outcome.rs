@@ -54,6 +54,11 @@ pub enum Cause {
         holder: NodeId,
         waiter: NodeId,
     },
+    /// One client is waiting for a lock that the other tried to release, but the message was lost.
+    LostUnlock {
+        holder: NodeId,
+        waiter: NodeId,
+    },
     /// This client has stopped without making its deposit.
     GaveUp(NodeId),
     /// Both deposits count.
@@ -110,6 +115,9 @@ impl Outcome {
         let cause = match finders.iter().find_map(|find| find(moment)) {
             Some(complete @ Cause::Complete { .. }) => {
                 lost_read(history, moment).unwrap_or(complete)
+            }
+            Some(Cause::Waiting { holder, waiter }) if was_unlock_lost(history, moment, waiter) => {
+                Cause::LostUnlock { holder, waiter }
             }
             found => found.unwrap_or(Cause::Underway),
         };
@@ -204,6 +212,19 @@ fn waiting(moment: &Moment) -> Option<Cause> {
     let holder = moment.other(waiter);
     (moment.lease_state(holder) == Some(LeaseState::Held))
         .then_some(Cause::Waiting { holder: holder.id, waiter })
+}
+
+/// Returns whether the message that would have freed the lock for `waiter` was lost.
+fn was_unlock_lost(history: &History<Cluster<Fencing>>, moment: &Moment, waiter: NodeId) -> bool {
+    let holder = moment.other(waiter);
+    let Some(lease) = holder.lease else { return false };
+    history.events_until(moment.at).any(|event| match &event.kind {
+        EventKind::Lost(envelope, _) if !envelope.is_duplicate => {
+            envelope.from == holder.id
+                && matches!(envelope.message, Message::Unlock(token) if token == lease.token)
+        }
+        _ => false,
+    })
 }
 
 fn ending(moment: &Moment) -> Option<Cause> {

@@ -1,6 +1,6 @@
 //! Tests of random runs.
 
-use hb_sim::protocol::{Cluster, Protocol as _};
+use hb_sim::protocol::{Cluster, EventKind, Protocol as _};
 use hb_test_support::Sample;
 
 use super::client::{client_name, deposit_amount};
@@ -77,6 +77,9 @@ fn check_causes(sample: &FencingSample<'_>) {
                     .any(|note| matches!(note, Note::LockExpired(holder, _) if *holder == client))
         }
         Cause::Waiting { waiter: client, .. } | Cause::GaveUp(client) => !has_deposited(client),
+        Cause::LostUnlock { holder, .. } => history.events_until(at).any(
+            |event| matches!(&event.kind, EventKind::Lost(envelope, _) if envelope.from == holder),
+        ),
         Cause::Skipped(_) | Cause::StartedOver(_) => {
             notes.any(|note| matches!(note, Note::ExpiryDetected(_)))
         }

@@ -133,3 +133,11 @@ fn copies_of_a_write_do_not_lengthen_its_delay() {
                 12010002us:duplicate:m7;at=end";
     assert_eq!(text(link, "Ana/stall/0").unwrap(), "delayed 14 s");
 }
+
+#[test]
+fn the_callout_names_a_lost_unlock() {
+    let link = "scenario=delayed-write;ttl=20s;do=204500us:delay:m5:14s,10506002us:crash:n4,\
+                16511003us:restart:n4;at=16511002us";
+    let callout = explanation_of(link).callout.unwrap();
+    assert_eq!(callout, "Ana’s unlock message was lost, and Ben is still waiting.");
+}
