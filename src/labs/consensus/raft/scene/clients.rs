@@ -56,6 +56,12 @@ pub fn draw(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
     }
 }
 
+/// Returns whether a client stands over this server.
+pub fn is_host(moment: &Moment<'_>, replica: &Replica<'_>) -> bool {
+    let mut hosts = moment.requests().filter_map(|request| host(moment, request));
+    hosts.any(|server| server.node == replica.node)
+}
+
 /// Returns the server to put a client over, which is on its side of any partition. A client that
 /// has nothing more to do with its server leaves the picture.
 fn host<'a>(moment: &'a Moment<'a>, request: Request<'_>) -> Option<&'a Replica<'a>> {

@@ -9,7 +9,7 @@ use hb_sim::ActionTarget;
 use hb_sim::protocol::{Envelope, NodeId, Status};
 
 use super::layout::Layout;
-use super::{CANDIDATE, FOLLOWER, LEADER, wording};
+use super::{CANDIDATE, FOLLOWER, LEADER, clients, wording};
 use crate::raft::log::{Command, Entry};
 use crate::raft::moment::{Moment, Replica};
 use crate::raft::roster::{describe_command, node_name};
@@ -52,7 +52,7 @@ pub fn draw(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
         label_votes(scene, layout, moment, candidate, *votes);
     } else if moment.is_split_vote() && has_only_own_votes && !has_news {
         for (candidate, _) in candidates {
-            own_vote(scene, layout, candidate);
+            own_vote(scene, layout, moment, candidate);
         }
     }
     if let Some(leader) = moment.leader().filter(|_| !has_news) {
@@ -158,15 +158,21 @@ fn arch(
 }
 
 /// Shows a candidate's vote for itself.
-fn own_vote(scene: &mut Scene, layout: &Layout, candidate: &Replica<'_>) {
+fn own_vote(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>, candidate: &Replica<'_>) {
     let key = format!("{}/own-vote", candidate.name());
     let route = layout.self_loop(candidate.column);
     scene.add(&key, Link::arrow(route, CANDIDATE));
 
     let anchor = route.point_at(0.5).offset(0.0, -13.0);
     let text = ["voted for itself", "own vote"].into_iter().find(|text| layout.fits(text));
-    let label = text.map(|text| Label::new(text, anchor, CANDIDATE));
-    scene.add_first_that_fits(format!("{key}/label"), label);
+    if clients::is_host(moment, candidate) {
+        // The client's arrow would strike through plain text.
+        let pill = text.map(|text| Pill::new(text, anchor, CANDIDATE));
+        scene.add_first_that_fits(format!("{key}/pill"), pill);
+    } else {
+        let label = text.map(|text| Label::new(text, anchor, CANDIDATE));
+        scene.add_first_that_fits(format!("{key}/label"), label);
+    }
 }
 
 /// Leaves each response that a candidate has received on its arrow.

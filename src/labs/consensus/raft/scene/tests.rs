@@ -207,3 +207,11 @@ fn a_voter_has_a_role_on_a_phone() {
     let scene = draw(&history, history.end(), Canvas::Narrow);
     assert_eq!(scene.text_of("S2/role").unwrap(), "follower");
 }
+
+#[test]
+fn a_clients_arrow_passes_behind_a_candidates_own_vote() {
+    let link = "scenario=split;servers=2;writes=20ms;do=1580002us:pause:n2,1920003us:resume:n2;\
+        at=1920002us";
+    assert_eq!(text(link, "S1/own-vote/label").unwrap(), "voted for itself");
+    assert_eq!(text(link, "S2/own-vote/pill").unwrap(), "voted for itself");
+}
