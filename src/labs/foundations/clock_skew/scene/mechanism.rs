@@ -105,7 +105,8 @@ impl Painter<'_> {
         let margin = write.timestamps.truetime.latest.since(write.timestamps.wall);
         let anchor = layout.reading(Side::Earlier, start.x + layout.canvas.pick(26.0, 30.0));
         let term = format!("+ {} margin", duration(margin));
-        let sum = format!("{term} = {}", write.timestamp);
+        let sign = wording::equals_sign(write.timestamps.wall.since(Reading::START), margin);
+        let sum = format!("{term} {sign} {}", write.timestamp);
         let labels = [sum, term].into_iter().flat_map(|text| {
             MARGIN_INDENTS.map(|indent| {
                 let label = Label::new(&text, anchor.offset(indent, 0.0), tone_of(write.machine));

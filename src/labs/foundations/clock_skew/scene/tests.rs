@@ -252,3 +252,9 @@ fn of_two_jumps_the_one_that_changed_a_timestamp_is_shown() {
     let link = "offset=0ms;do=90ms:write:n2,100ms:jump:n2:5ms,110ms:jump:n1:-60ms,130ms:write:n1";
     assert_eq!(final_text(link, "mechanism"), "B’s clock moves back 60 ms");
 }
+
+#[test]
+fn a_rounded_sum_is_marked_as_approximate() {
+    let margin = final_text("scenario=truetime;drift=80ppm", "margin");
+    assert_eq!(margin, "+ 1.47 ms margin ≈ 122,959.5 ms");
+}

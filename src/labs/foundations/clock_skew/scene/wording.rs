@@ -19,6 +19,13 @@ fn rounded(micros: i64) -> i64 {
     (micros + micros.signum() * unit / 2) / unit * unit
 }
 
+/// Returns “=” if a reading and a margin, in microseconds, add up after rounding, or else “≈”.
+pub(super) fn equals_sign(reading: i64, margin: i64) -> char {
+    // Readings are shown to a tenth of a millisecond.
+    let shown = |micros: i64| (micros + micros.signum() * 50) / 100 * 100;
+    if shown(reading) + rounded(margin) == shown(reading + margin) { '=' } else { '≈' }
+}
+
 /// Formats a timestamp with enough digits to tell the two writes apart.
 pub(super) fn timestamp(moment: &Moment, timestamp: Timestamp) -> String {
     let writes = moment.earlier.write.zip(moment.later.write);
