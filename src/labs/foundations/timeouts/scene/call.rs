@@ -23,6 +23,8 @@ struct Arrow {
     text: &'static str,
     route: Route,
     tone: Tone,
+    /// How far below its middle its label goes.
+    label_drop: f64,
     /// How its label may be aligned, best first.
     alignments: &'static [Align],
     /// Where its label starts if neither side has room.
@@ -78,7 +80,7 @@ fn label_arrow(scene: &mut Scene, layout: Layout, arrow: &Arrow, arrows: &[Arrow
     let fallback = arrow.fallback.map(|anchor| label(anchor, Align::Start));
     let labels = arrow.alignments.iter().map(|&align| {
         let gap = if align == Align::Start { GAP } else { -GAP };
-        label(arrow.middle().offset(gap, 0.0), align)
+        label(arrow.middle().offset(gap, arrow.label_drop), align)
     });
 
     let is_clear = |label: &Label| {
@@ -135,11 +137,14 @@ fn exchange(
         Purpose::Retry => "Retry",
         Purpose::Hedge => "Hedge",
     };
+    // A second request's arrowhead is level with the middle of the first one's arrow.
+    let is_followed = is_first && call.requests.len() > 1;
     let sent = Arrow {
         key: format!("{key}/request"),
         text,
         route: down(work.left),
         tone: if is_first { Tone::Blue } else { Tone::Gold },
+        label_drop: if is_followed { layout.bar_height() / 2.0 + GAP } else { 0.0 },
         alignments: &[Align::End, Align::Start],
         fallback: (!is_first).then(|| work.right_center().offset(GAP, 0.0)),
     };
@@ -156,6 +161,7 @@ fn exchange(
         text: if is_winner { "Reply" } else { "Late reply" },
         route: down(work.right).reversed(),
         tone: if is_winner { Tone::Green } else { Tone::Red },
+        label_drop: 0.0,
         alignments: &[Align::Start],
         fallback: None,
     };

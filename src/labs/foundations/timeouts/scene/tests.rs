@@ -118,3 +118,13 @@ fn with_retries_the_false_timeout_rate_says_that_it_counts_failures() {
 
     assert_eq!(stats(&history, history.end())[0].value, "0% failed");
 }
+
+#[test]
+fn the_first_request_is_named_clear_of_the_retry() {
+    let history = simulate("scenario=slow-server;timeout=13ms;slowdown=1");
+    let scene = draw(&history, history.end(), Canvas::Wide);
+    let retry_arrowhead = Rect::new(182.0, 122.0, 12.0, 8.0);
+
+    assert!(scene.text_of("first/request").is_some());
+    assert!(scene.has_room_for(retry_arrowhead));
+}
