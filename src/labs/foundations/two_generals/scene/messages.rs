@@ -7,7 +7,7 @@ use hb_sim::protocol::Transit;
 use super::layout::Layout;
 use super::{tone_of, wording};
 use crate::two_generals::moment::{CAPTURE_POINT, Dispatch, Messenger, Moment};
-use crate::two_generals::protocol::{A, B};
+use crate::two_generals::protocol::{A, B, Message};
 
 /// The most messages that fit between the camps.
 const MAX_ROWS: u8 = 4;
@@ -27,7 +27,13 @@ pub(super) fn draw(scene: &mut Scene, layout: Layout, moment: &Moment) {
 
     for (lane, row) in rows.iter().enumerate() {
         match row {
-            Row::Message(dispatch) => message(scene, layout, dispatch, lane, rows.len()),
+            Row::Message(dispatch) => {
+                let text = match first_lost_round(moment, dispatch) {
+                    Some(first) => format!("Rounds {first} to {}", dispatch.number()),
+                    None => wording::message(dispatch.message, dispatch.messengers.len()),
+                };
+                message(scene, layout, dispatch, text, lane, rows.len());
+            }
             Row::Earlier(count) => {
                 let anchor = layout.crossing(A, lane, rows.len()).point_at(0.5).offset(0.0, -8.0);
                 scene.add("earlier", Label::note(format!("Messages 1 to {count} arrived"), anchor));
@@ -77,8 +83,30 @@ fn round_rows(moment: &Moment) -> Vec<Row> {
     dispatches.map(|dispatch| dispatch.cloned().map_or(Row::Empty, Row::Message)).collect()
 }
 
+/// If `dispatch` ends a streak of lost rounds that follows a delivery, returns the streak's first
+/// round. Those rounds share one lane.
+fn first_lost_round(moment: &Moment, dispatch: &Dispatch) -> Option<u8> {
+    let (round, transit) = moment
+        .dispatches
+        .iter()
+        .rev()
+        .filter(|sent| sent.from == dispatch.from && matches!(sent.message, Message::Level(..)))
+        .filter_map(|sent| Some((sent.number(), sent.best_messenger()?.transit)))
+        .find(|(_, transit)| *transit != Transit::Lost)?;
+
+    let first = round + 1;
+    (transit == Transit::Arrived && first < dispatch.number()).then_some(first)
+}
+
 /// Draws a message in its lane. If it's the only one, each of its copies gets a lane.
-fn message(scene: &mut Scene, layout: Layout, dispatch: &Dispatch, lane: usize, row_count: usize) {
+fn message(
+    scene: &mut Scene,
+    layout: Layout,
+    dispatch: &Dispatch,
+    text: String,
+    lane: usize,
+    row_count: usize,
+) {
     let key = format!("message/{}/{}", dispatch.number(), dispatch.from);
     let tone = tone_of(dispatch.from);
     let (lane_count, messengers) = match row_count {
@@ -88,7 +116,6 @@ fn message(scene: &mut Scene, layout: Layout, dispatch: &Dispatch, lane: usize, 
     let route = |copy| layout.crossing(dispatch.from, lane + copy, lane_count.max(1));
     scene.add_target(Target::link(A, B, "Road between A and B", route(0)));
 
-    let text = wording::message(dispatch.message, dispatch.messengers.len());
     let anchor = route(0).point_at(0.5).offset(0.0, -layout.canvas.pick(16.0, 22.0));
     let label = if messengers.is_empty() {
         scene.add(format!("{key}/planned"), Link::idle(route(0)));

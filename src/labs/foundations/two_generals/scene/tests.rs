@@ -107,3 +107,11 @@ fn two_rounds_show_every_capture() {
         assert!(scene.text_of(&format!("message/{message}/0/captured")).is_some(), "{message}");
     }
 }
+
+#[test]
+fn a_capture_names_every_round_lost_since_the_last_delivery() {
+    let scene =
+        final_scene("scenario=one-more;protocol=secret;do=30002us:partition:n1,40002us:heal");
+    assert_eq!(scene.text_of("message/4/1").unwrap(), "Rounds 2 to 4");
+    assert_eq!(scene.text_of("message/4/2").unwrap(), "Rounds 3 to 4");
+}
