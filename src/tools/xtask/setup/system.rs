@@ -27,6 +27,10 @@ const CHROME_NAMES: &[&str] = &[
 /// Chromium without its user interface. The browser tests take about 30% less time in it.
 const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
+/// The headless shell's binary on Debian. The command there is a script that doesn't `exec`, so
+/// ChromeDriver would stop only the script, and leave the browser running.
+const DEBIAN_HEADLESS_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
+
 /// Whether the browser was found as `chromium`, so that its driver also matches the headless shell.
 fn is_default_chromium(browser: &Path) -> bool {
     env::var_os("CHROME").is_none() && browser.ends_with("chromium")
@@ -35,7 +39,8 @@ fn is_default_chromium(browser: &Path) -> bool {
 /// Like [`chrome`], but prefers Chromium's headless shell unless `$CHROME` is set.
 pub fn test_browser() -> Result<PathBuf> {
     let browser = chrome()?;
-    let shell = which::which(HEADLESS_SHELL).ok().filter(|_| is_default_chromium(&browser));
+    let installed = which::which(DEBIAN_HEADLESS_SHELL).or_else(|_| which::which(HEADLESS_SHELL));
+    let shell = installed.ok().filter(|_| is_default_chromium(&browser));
     Ok(shell.unwrap_or(browser))
 }
 
