@@ -17,6 +17,8 @@ const END_MARGIN: f64 = 0.22;
 const ARROW_AIM: f64 = 0.93;
 /// The share of the way along a route at which a cut link has its cross.
 const CUT_POSITION: f64 = 0.65;
+/// The width and height of a cross.
+const CROSS_SIZE: f64 = 7.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Style {
@@ -61,6 +63,11 @@ impl Link {
     /// Creates a line with a cross on it, for a connection that is down.
     pub const fn cut(route: Route) -> Self {
         Self { route, style: Style::Cut, tone: Tone::Red }
+    }
+
+    /// Returns the area of the cross that [`Self::cut`] draws on `route`.
+    pub fn cross_bounds(route: Route) -> Rect {
+        Rect::around(route.point_at(CUT_POSITION), CROSS_SIZE, CROSS_SIZE)
     }
 
     /// Creates a line that ends in a cross, for a message that got only that far. See
@@ -132,7 +139,9 @@ pub(super) fn arrowhead(behind: Point, tip: Point) -> String {
 
 /// Returns path data for a small diagonal cross.
 pub(super) fn cross(center: Point) -> String {
-    format!("M{}m-3.5 -3.5l7 7m0 -7l-7 7", coordinates(center))
+    let size = CROSS_SIZE;
+    let half = size / 2.0;
+    format!("M{}m-{half} -{half}l{size} {size}m0 -{size}l-{size} {size}", coordinates(center))
 }
 
 /// A message in flight, labeled with what it carries. See

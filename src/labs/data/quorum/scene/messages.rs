@@ -1,7 +1,7 @@
 //! The messages in flight.
 
 use hb_diagram::scene::{
-    self, Align, Canvas, Dot, Edge, Label, Pill, Point, Rect, Route, Target, Tone,
+    self, Align, Canvas, Dot, Edge, Label, Link, Pill, Point, Rect, Route, Target, Tone,
 };
 use hb_sim::protocol::NodeId;
 use hb_sim::{ActionTarget, Micros};
@@ -110,14 +110,9 @@ impl Painter<'_> {
 
     /// Returns whether a label in `area` would cover the cross on a client's cut link.
     fn covers_cross(&self, area: Rect) -> bool {
-        /// The share of the way along its route at which `Link::cut` draws the cross.
-        const POSITION: f64 = 0.65;
-        const SIZE: f64 = 7.0;
-
         std::iter::once(WRITER).chain(self.reader()).any(|client| {
             self.replicas.iter().any(|replica| {
-                let center = self.layout.link(client, replica.id).point_at(POSITION);
-                let cross = Rect::around(center, SIZE, SIZE);
+                let cross = Link::cross_bounds(self.layout.link(client, replica.id));
                 !self.is_connected(client, replica.id) && cross.overlaps(area)
             })
         })
