@@ -236,7 +236,8 @@ impl<'a> Layout<'a> {
 
 /// Returns whether a line passes through any of `areas`.
 pub(super) fn crosses(route: Route, areas: &[Rect]) -> bool {
-    const SAMPLES: u32 = 24;
+    /// Enough that a line across the canvas can't step over one letter.
+    const SAMPLES: u32 = 64;
     (0..=SAMPLES).any(|sample| {
         let point = route.point_at(f64::from(sample) / f64::from(SAMPLES));
         let spot = Rect::around(point, 4.0, 4.0);
