@@ -24,6 +24,18 @@ const LINKS_THAT_SHIFT_MENU: &str = "(() => {
     return links.reverse().filter(link => (link.remove(), isAside())).map(link => link.textContent);
 })()";
 
+/// A script that loads code while a second passes between any two readings of the clock. Returns
+/// the tokens that are highlighted at once.
+const HIGHLIGHT_SLOWLY: &str = "(() => {
+    const editor = document.querySelector('code-editor');
+    const realNow = Date.now;
+    let now = realNow();
+    Date.now = () => (now += 1000);
+    editor.value = 'let a = 1; const b = 2;';
+    Date.now = realNow;
+    return [...editor.shadowRoot.querySelectorAll('.cm-line span')].map(span => span.textContent);
+})()";
+
 #[test]
 fn handles_click_during_lab_hydration() {
     browser().with_script(CLICK_DURING_HYDRATION).run_test(|session| async move {
@@ -42,6 +54,15 @@ fn preserves_prerendered_text() {
 #[test]
 fn causes_no_layout_shift() {
     assert_no_findings(PageCheck::LayoutShift);
+}
+
+#[test]
+fn slow_device_highlights_code_before_painting_it() {
+    browser().run_test(|session| async move {
+        session.open("/code/echo/").await;
+        session.wait_until("the editor has loaded", "document.querySelector('code-editor')").await;
+        assert_eq!(session.eval_strings(HIGHLIGHT_SLOWLY).await, ["let", "1", "const", "2"]);
+    });
 }
 
 #[test]

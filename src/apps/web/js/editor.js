@@ -6,6 +6,7 @@ import { javascript } from "@codemirror/lang-javascript";
 import {
   HighlightStyle,
   bracketMatching,
+  forceParsing,
   indentOnInput,
   syntaxHighlighting,
 } from "@codemirror/language";
@@ -92,6 +93,8 @@ customElements.define(
       this.#view.setState(EditorState.create({ doc, extensions }));
       // Reading the layout makes CodeMirror measure its lines now. A frame later, the line numbers would jump.
       this.#view.lineBlockAtHeight(0);
+      // CodeMirror parses for only 20 ms at first, so a slow device would paint half-highlighted code.
+      forceParsing(this.#view, this.#view.viewport.to, Infinity);
     }
 
     focus() {
