@@ -76,6 +76,12 @@ fn partially_parsed_header_does_not_shift() {
             session.expect("the full header is visible", is_visible).await;
             let shifting = session.eval_strings(LINKS_THAT_SHIFT_MENU).await;
             assert!(shifting.is_empty(), "at {width} px: {shifting:?}");
+
+            let is_hidden_alone = format!(
+                "(document.querySelectorAll('.site-header ~ *').forEach(next => next.remove()), \
+                 !{is_visible})"
+            );
+            session.expect("the header waits until it's parsed", &is_hidden_alone).await;
         }
     });
 }
