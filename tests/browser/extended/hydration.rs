@@ -24,13 +24,14 @@ const LINKS_THAT_SHIFT_MENU: &str = "(() => {
     return links.reverse().filter(link => (link.remove(), isAside())).map(link => link.textContent);
 })()";
 
-/// A script that loads code while a second passes between any two readings of the clock. Returns
-/// the tokens that are highlighted at once.
+/// A script that loads code while 25 ms pass between readings of the clock, up to 500 ms in all.
+/// Returns the tokens that are highlighted at once.
 const HIGHLIGHT_SLOWLY: &str = "(() => {
     const editor = document.querySelector('code-editor');
     const realNow = Date.now;
-    let now = realNow();
-    Date.now = () => (now += 1000);
+    const start = realNow();
+    let readings = 0;
+    Date.now = () => start + Math.min(25 * readings++, 500);
     editor.value = 'let a = 1; const b = 2;';
     Date.now = realNow;
     return [...editor.shadowRoot.querySelectorAll('.cm-line span')].map(span => span.textContent);

@@ -14,6 +14,9 @@ import { EditorState, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 
+// Ordinary code takes far less, but one long and malformed line could otherwise freeze the page.
+const MAX_PARSE_MS = 1000;
+
 const highlighting = HighlightStyle.define([
   { tag: tags.keyword, color: "var(--c4)" },
   { tag: [tags.string, tags.regexp], color: "var(--c3)" },
@@ -94,7 +97,7 @@ customElements.define(
       // Reading the layout makes CodeMirror measure its lines now. A frame later, the line numbers would jump.
       this.#view.lineBlockAtHeight(0);
       // CodeMirror parses for only 20 ms at first, so a slow device would paint half-highlighted code.
-      forceParsing(this.#view, this.#view.viewport.to, Infinity);
+      forceParsing(this.#view, this.#view.viewport.to, MAX_PARSE_MS);
     }
 
     focus() {
