@@ -63,7 +63,7 @@ impl Election {
         };
 
         // Both sliders use zero for "none".
-        let first_detector = Some(config.get(FIRST_DETECTOR)).filter(|node| *node > 0);
+        let first_detector = Some(config.get(FIRST_DETECTOR).min(count)).filter(|node| *node > 0);
         let leader_timeout =
             Some(config.get(LEADER_TIMEOUT)).filter(|timeout| *timeout > Micros::ZERO);
         let has_leases = config.get(LEASE) && algorithm == Algorithm::Majority;
@@ -170,8 +170,9 @@ parameters! {
             .help("Which node is leader at the start of the run.");
     FIRST_DETECTOR: NodeId = Parameter::count("first-detector", "First to detect", (0, 16), 0)
         .zero_label("none")
+        .capped_by(NODES)
         .help("This node suspects, rightly or not, that the leader has failed as soon as the run \
-            starts.");
+            starts. A leader never suspects itself.");
     RESPONSE_TIMEOUT: Micros =
         Parameter::stops("response-timeout", "Response timeout", Unit::Time, 30 * MS)
             .with_stops(TIMEOUT_STOPS)

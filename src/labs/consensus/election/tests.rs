@@ -456,3 +456,11 @@ fn the_callout_recalls_two_leaders_after_a_vote() {
     let own_vote = "scenario=split-brain;quorum=own;do=0ms:partition:n1.n2,10s:heal;at=end";
     assert_eq!(callout(own_vote), "Node 3 leads now. Earlier, two led at once.");
 }
+
+#[test]
+fn the_first_detector_is_capped_at_the_last_node() {
+    let explanation = explanation_of(
+        "scenario=bully;nodes=3;leader=lowest;first-detector=9;do=0ms:crash:n1;at=end",
+    );
+    assert!(explanation.headline.starts_with("Node 3 is leader"), "{}", explanation.headline);
+}
