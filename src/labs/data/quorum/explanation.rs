@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use hb_sim::prose::count_of;
 use hb_sim::protocol::NodeId;
 use hb_sim::{Explanation, join_names};
 
@@ -16,8 +17,11 @@ impl Outcome {
         let Params { n, w, r, .. } = protocol.params;
         match self {
             Self::Idle => Explanation::new(format!(
-                "No writes yet. A write goes to all N = {n} replicas and waits for W = {w} acks. A \
-                 read queries all of them and uses the first R = {r} responses."
+                "No writes yet. A write goes to N = {} and waits for W = {}. A \
+                 read queries every replica and uses the first R = {}.",
+                count_of(n.into(), "replica"),
+                count_of(w.into(), "ack"),
+                count_of(r.into(), "response")
             )),
             Self::Unfinished { client, goal, count, progress, causes } => {
                 explain_unfinished(protocol, *client, *goal, *count, *progress, causes)
@@ -47,14 +51,15 @@ fn explain_unfinished(
         Progress::TimedOut | Progress::Abandoned => "gave up with",
         Progress::Crashed => "crashed with",
     };
+    let acks = count_of(w.into(), "ack");
     let needed = match goal {
-        Goal::Read => format!("R = {r} responses"),
-        Goal::WriteBack(version) => format!("W = {w} acks for writing back {}", price(version)),
+        Goal::Read => format!("R = {}", count_of(r.into(), "response")),
+        Goal::WriteBack(version) => format!("W = {acks} for writing back {}", price(version)),
         Goal::Write(version) if progress == Progress::Pending => {
-            format!("W = {w} acks for {}", price(version))
+            format!("W = {acks} for {}", price(version))
         }
         Goal::Write(version) => {
-            format!("W = {w} acks, but {} may still take effect", price(version))
+            format!("W = {acks}, but {} may still take effect", price(version))
         }
     };
 

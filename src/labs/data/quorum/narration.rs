@@ -1,6 +1,6 @@
 //! The text of messages, of the event log, and of a client's state.
 
-use hb_sim::prose::{dollars, join_names};
+use hb_sim::prose::{count_of, dollars, join_names};
 use hb_sim::protocol::Label;
 
 use super::nodes::{Client, Phase, replica_name};
@@ -59,23 +59,26 @@ impl Quorum {
     /// Returns the narration for a note, as a phrase that follows the event's description.
     pub(super) fn describe_note(&self, note: &Note) -> String {
         let Params { n, w, r, .. } = self.params;
+        let replicas =
+            if n == 1 { "the only replica".to_owned() } else { format!("all {n} replicas") };
+        let acks = count_of(w.into(), "ack");
+        let responses = count_of(r.into(), "response");
 
         match note {
             Note::Clamped(requested, used) => format!(
-                "starts; a quorum of {requested} was requested, but there are only {n} replicas, \
-                 so it uses {used}"
+                "starts; a quorum of {requested} was requested, but N = {n}, so it uses {used}"
             ),
             Note::WriteStarted(version, abandoned) => format!(
-                "{}writes {} to all {n} replicas and waits for W = {w} acks",
+                "{}writes {} to {replicas} and waits for W = {acks}",
                 abandoned_prefix(*abandoned),
                 price(*version)
             ),
             Note::ReadStarted(abandoned) => format!(
-                "{}reads from all {n} replicas and waits for the first R = {r} responses",
+                "{}reads from {replicas} and waits for the first R = {responses}",
                 abandoned_prefix(*abandoned)
             ),
             Note::ReadFromStarted(replica, abandoned) => format!(
-                "{}reads from all {n} replicas and waits for R = {r} responses, including {}’s",
+                "{}reads from {replicas} and waits for R = {responses}, including {}’s",
                 abandoned_prefix(*abandoned),
                 replica_name(*replica)
             ),
@@ -84,12 +87,12 @@ impl Quorum {
             }
             Note::NotWriter => "does not write: this lab has a single writer".to_owned(),
             Note::NotClient => "does not initiate requests: only clients read and write".to_owned(),
-            Note::AckCounted(count) => format!("{count} of W = {w} acks"),
+            Note::AckCounted(count) => format!("{count} of W = {acks}"),
             Note::Written(version) => {
                 format!("quorum of W = {w} reached, so {} is acknowledged", price(*version))
             }
             Note::Late => "ignores the late response".to_owned(),
-            Note::ResponseCounted(count) => format!("{count} of R = {r} responses"),
+            Note::ResponseCounted(count) => format!("{count} of R = {responses}"),
             Note::ReadCompleted(version, 0) => {
                 format!("quorum reached; the read returns {}", price(*version))
             }

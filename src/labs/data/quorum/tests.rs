@@ -258,7 +258,7 @@ fn a_new_hint_restarts_the_handoff() {
 #[test]
 fn an_operation_that_survives_a_crash_still_times_out() {
     let link = format!("{STEADY};timeout=50ms;do=5ms:crash-keep:n1,30ms:restart:n1");
-    assert!(headline(&link).starts_with("Ana gave up with 0 of W = 1 acks"));
+    assert!(headline(&link).starts_with("Ana gave up with 0 of W = 1 ack"));
 }
 
 #[test]
