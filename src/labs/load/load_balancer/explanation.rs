@@ -48,23 +48,23 @@ fn describe(outcome: &Outcome) -> Explanation {
         Finding::LostInCrash { server } => {
             quoted(format!("{} crashed, and lost its unfinished work", name(server)))
         }
-        Finding::AttractsErrors { server } => {
-            quoted(format!("{} fails instantly, so it looks least busy", name(server)))
-        }
+        Finding::AttractsErrors { server } => quoted(looks_least_busy(server)),
         Finding::ReturnsErrors { server } => {
             // It does so under any policy, so the headline names none.
             let sentence = format!("{} fails every request that it gets.", name(server));
             Explanation::new(format!("{result} {sentence}")).with_callout(sentence)
         }
-        Finding::SeveralFailed { ref crashed, ref erring } => {
+        Finding::SeveralFailed { ref crashed, ref erring, attracting } => {
             let clauses = [(crashed, "crashed"), (erring, "returned errors")]
                 .into_iter()
                 .filter(|(servers, _)| !servers.is_empty())
                 .map(|(servers, predicate)| format!("{} {predicate}", names(servers)));
             let total = crashed.union(erring).count();
+            let callout = attracting
+                .map_or_else(|| format!("Requests failed at {total} servers"), looks_least_busy);
 
             Explanation::new(format!("{result} {}.", Vec::from_iter(clauses).join(", and ")))
-                .with_callout(format!("Requests failed at {total} servers."))
+                .with_callout(format!("{callout}."))
         }
         Finding::Overloaded => {
             Explanation::new(format!("{result} The traffic is more than the servers can handle."))
@@ -98,6 +98,10 @@ fn describe(outcome: &Outcome) -> Explanation {
             Explanation::new(&result).with_callout(rule(policy, has_exact_counts))
         }
     }
+}
+
+fn looks_least_busy(server: usize) -> String {
+    format!("{} fails instantly, so it looks least busy", name(server))
 }
 
 /// Names the server with this index, as the event log does.

@@ -60,8 +60,9 @@ pub(super) enum Finding {
     AttractsErrors { server: usize },
     /// A server returns errors.
     ReturnsErrors { server: usize },
-    /// More than one server failed requests.
-    SeveralFailed { crashed: BTreeSet<usize>, erring: BTreeSet<usize> },
+    /// More than one server failed requests. The one that failed the most may be `attracting` them,
+    /// as in [`Self::AttractsErrors`].
+    SeveralFailed { crashed: BTreeSet<usize>, erring: BTreeSet<usize>, attracting: Option<usize> },
     /// There's a backlog and no spare server, under more traffic than any policy could serve.
     Overloaded,
     /// A server's queue holds a burst of requests that all went by one load report.
@@ -124,11 +125,15 @@ fn failure(pool: &Pool<'_>, pools: &[Pool<'_>]) -> Option<Finding> {
     pool.error_rate()?;
     let sources = so_far(pool).failure_sources(SERVER);
     let FailureSource { node, failure, .. } = *sources.first()?;
+    let server = node.instance;
+    let is_ejected = pool.servers[server].trouble == Some(Trouble::Ejected);
+    let attracts_errors =
+        failure == Failure::Error && !is_ejected && attracts_requests(pool, &pool.servers[server]);
+
     if sources.iter().any(|source| source.node != node) {
-        return Some(several_failed(&sources));
+        return Some(several_failed(&sources, attracts_errors.then_some(server)));
     }
 
-    let server = node.instance;
     let has_refused = |pool: &Pool<'_>| {
         let node = pool.servers[server].instance.node;
         let refusals = |stats: &Stats| stats.failed_with(Failure::Unavailable);
@@ -136,12 +141,8 @@ fn failure(pool: &Pool<'_>, pools: &[Pool<'_>]) -> Option<Finding> {
     };
 
     match failure {
-        _ if pool.servers[server].trouble == Some(Trouble::Ejected) => {
-            Some(Finding::Ejected { server })
-        }
-        Failure::Error if attracts_requests(pool, &pool.servers[server]) => {
-            Some(Finding::AttractsErrors { server })
-        }
+        _ if is_ejected => Some(Finding::Ejected { server }),
+        Failure::Error if attracts_errors => Some(Finding::AttractsErrors { server }),
         Failure::Error => Some(Finding::ReturnsErrors { server }),
         Failure::Unavailable | Failure::Reset if has_refused(pool) => {
             let is_in_both_pools = pools.len() > 1 && pools.iter().all(has_refused);
@@ -166,7 +167,7 @@ fn attracts_requests(pool: &Pool<'_>, server: &Server) -> bool {
         && others.all(|other| server.received as f64 > ATTRACTION_RATIO * other.received as f64)
 }
 
-fn several_failed(sources: &[FailureSource]) -> Finding {
+fn several_failed(sources: &[FailureSource], attracting: Option<usize>) -> Finding {
     let servers = |reasons: &[Failure]| {
         let matching = sources.iter().filter(|source| reasons.contains(&source.failure));
         matching.map(|source| source.node.instance).collect()
@@ -174,6 +175,7 @@ fn several_failed(sources: &[FailureSource]) -> Finding {
     Finding::SeveralFailed {
         crashed: servers(&[Failure::Unavailable, Failure::Reset]),
         erring: servers(&[Failure::Error]),
+        attracting,
     }
 }
 

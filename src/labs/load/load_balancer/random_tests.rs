@@ -104,8 +104,9 @@ fn check_causes(sample: &Sample<'_, World>, outcome: &Outcome) {
             has_crashed(server)
         }
         Finding::AttractsErrors { server } | Finding::ReturnsErrors { server } => has_erred(server),
-        Finding::SeveralFailed { ref crashed, ref erring } => {
-            crashed.iter().copied().all(has_crashed) && erring.iter().copied().all(has_erred)
+        Finding::SeveralFailed { ref crashed, ref erring, attracting } => {
+            crashed.iter().copied().all(has_crashed)
+                && erring.iter().copied().chain(attracting).all(has_erred)
         }
         Finding::SlowServerKeepsTurn { server } | Finding::Skipped { server } => {
             has_had(server, |change| {

@@ -172,3 +172,13 @@ fn a_cold_servers_backlog_is_mentioned_after_it_has_cleared() {
     assert!(explanation.headline.contains("Server J ran slowly earlier."));
     assert!(explanation.callout.unwrap().ends_with("were stuck in Server J’s queue."));
 }
+
+#[test]
+fn a_brief_crash_does_not_hide_a_server_that_attracts_errors() {
+    let link = "scenario=fast-errors;slow-start=20ms;\
+                do=46500001us:crash:n3,50500002us:restart:n3;at=end";
+    let explanation = explanation_of(link);
+
+    assert!(explanation.headline.contains("Server C crashed"));
+    assert_eq!(explanation.callout.unwrap(), "Server J fails instantly, so it looks least busy.");
+}
