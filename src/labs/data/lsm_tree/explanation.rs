@@ -44,6 +44,8 @@ fn describe(activity: Activity) -> String {
         Activity::ReadEveryFile(key) => {
             format!("Every file’s range covers {key}, so all are read.")
         }
-        Activity::NotFound(key) => format!("A file is read only if its range covers {key}."),
+        Activity::FoundAfterSkipping(key) | Activity::NotFound(key) => {
+            format!("A file is read only if its range covers {key}.")
+        }
     }
 }

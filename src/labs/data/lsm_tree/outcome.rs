@@ -39,7 +39,9 @@ pub(super) enum Activity {
     FalsePositives(usize),
     /// A lookup skipped files in a level whose key ranges are disjoint.
     SkippedWithinLevel,
-    /// A lookup ended at a file.
+    /// A lookup ended at a file, after skipping files whose range doesn't cover this key.
+    FoundAfterSkipping(u32),
+    /// A lookup ended at a file, and read every file before it.
     FoundInFile,
     /// A lookup read all of several files, and none had this key.
     ReadEveryFile(u32),
@@ -88,6 +90,7 @@ impl Activity {
             _ if filtered > 0 => Self::Filtered(filtered),
             _ if missed > 0 && tree.has_filters() => Self::FalsePositives(missed),
             _ if has_skipped && tree.compaction == Compaction::Leveled => Self::SkippedWithinLevel,
+            Some(_) if checks.contains(&Check::OutOfRange) => Self::FoundAfterSkipping(key),
             Some(_) => Self::FoundInFile,
             None if missed > 1 && missed == checks.len() => Self::ReadEveryFile(key),
             None => Self::NotFound(key),

@@ -50,6 +50,7 @@ fn check_causes(sample: &Sample<'_, LsmTree>) {
         Activity::Filtered(files) => tree.has_filters() && files + files_read <= covering,
         Activity::FalsePositives(files) => tree.has_filters() && files <= files_read,
         Activity::SkippedWithinLevel => covering < tree.levels[0].len() + tree.levels.len(),
+        Activity::FoundAfterSkipping(_) => files_read > 0 && covering < tree.files().count(),
         Activity::FoundInFile => files_read > 0 && !tree.memtable.contains_key(&key),
         Activity::ReadEveryFile(_) => files_read == tree.files().count(),
         Activity::NotFound(_) => files_read == covering,

@@ -123,3 +123,9 @@ fn levels_are_not_credited_before_the_first_merge() {
     let callout = explanation_of("compaction=leveled;flushes=1;lookups=absent;at=end").callout;
     assert!(!callout.unwrap().contains("level"));
 }
+
+#[test]
+fn a_lookup_that_skips_files_says_why() {
+    let callout = explanation_of("scenario=leveled;compaction=none;at=end").callout;
+    assert_eq!(callout.unwrap(), "A file is read only if its range covers 28.");
+}
