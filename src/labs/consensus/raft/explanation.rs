@@ -69,13 +69,19 @@ impl Outcome {
                     Standing::OnlyCopy => format!("Only {servers} had {write}, so"),
                     Standing::Uncommitted => format!("The write {write} was never committed, so"),
                 };
+                // “Never committed” would contradict a retry that the scene shows as saved.
+                let callout = if standing == Standing::Uncommitted && retry.is_some() {
+                    format!("The new leader overwrote an uncommitted {write}. The client retried.")
+                } else {
+                    format!("{premise} the new leader overwrote it.")
+                };
                 let retry = retry.map(|index| format!(" The client’s retry is entry {index}."));
 
                 Explanation::new(format!(
                     "The new leader overwrote {write} on {servers} {reason}.{}",
                     retry.unwrap_or_default()
                 ))
-                .with_callout(format!("{premise} the new leader overwrote it."))
+                .with_callout(callout)
             }
             Self::Isolated(leader, blocked) => {
                 status().with_callout(describe_isolation(&node_name(leader), blocked))

@@ -59,7 +59,7 @@ fn an_overwritten_entry_is_flagged() {
     assert_eq!(text(link, "S1/log/overwritten").unwrap(), "x = 101 erased");
     assert_eq!(
         text(link, "callout").unwrap(),
-        "The write x = 101 was never committed, so the new leader overwrote it."
+        "The new leader overwrote an uncommitted x = 101. The client retried."
     );
 }
 
@@ -214,4 +214,13 @@ fn a_clients_arrow_passes_behind_a_candidates_own_vote() {
         at=1920002us";
     assert_eq!(text(link, "S1/own-vote/label").unwrap(), "voted for itself");
     assert_eq!(text(link, "S2/own-vote/pill").unwrap(), "voted for itself");
+}
+
+#[test]
+fn a_write_that_a_retry_saved_is_not_called_never_committed() {
+    let link = "scenario=partition;conf-change=joint;do=10ms:timeout:n3,100ms:write:n1,\
+                150ms:partition:n2.n3.n4,160ms:write:n2,200ms:timeout:n5,230ms:write:n1,\
+                600ms:heal,40002us:delay:m14:100ms;at=end";
+    assert_eq!(text(link, "Ben/result").unwrap(), "✓ x = 101 saved");
+    assert!(text(link, "callout").unwrap().ends_with("The client retried."));
 }
