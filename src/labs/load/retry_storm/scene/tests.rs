@@ -167,3 +167,14 @@ fn a_backlog_that_new_requests_skip_is_labeled_lifo() {
     );
     assert_eq!(scene.text_of("queue/name").unwrap(), "446 queued (LIFO)");
 }
+
+#[test]
+fn there_are_enough_errors_to_cause_the_retries() {
+    let history = simulate("scenario=storm;capacity=500;do=5400001us:crash:n2");
+    let scene = draw(&history, Micros::from_millis(9_500), Canvas::Wide);
+    let rate = |key: &str| -> u64 {
+        let label = scene.text_of(key).unwrap();
+        label.chars().filter(char::is_ascii_digit).collect::<String>().parse().unwrap()
+    };
+    assert!(rate("failures/rate") >= rate("retries/rate"));
+}

@@ -44,10 +44,8 @@ pub(super) fn failures(moment: &Moment<'_>) -> Option<String> {
     } else if moment.is_shedding() {
         "rejected"
     } else {
-        // A burst shows totals, which should add up to its load.
-        if moment.is_burst {
-            errors += moment.timeouts();
-        }
+        // Timeouts cause retries too, so count them as errors.
+        errors += moment.timeouts();
         "errors"
     };
     (errors > 0).then(|| format!("✗ {}", flow(moment, errors, noun)))
