@@ -207,7 +207,11 @@ fn storm_with_crash(moment: &Moment<'_>) -> Finding {
     // Responses that were already on their way can delay the outage by one interval.
     match (interval_of(FaultKind::Stall), interval_of(FaultKind::Crash)) {
         (Some(stall), Some(crash)) if (stall..crash.min(stall + 2)).contains(&outage_start) => {
-            Finding::StormSinceStall
+            // A service that can't keep up with new requests would be down without the stall.
+            match trouble(moment) {
+                Some(Finding::TooManyRequests) => Finding::TooManyRequests,
+                _ => Finding::StormSinceStall,
+            }
         }
         _ => Finding::StormAtSurvivor,
     }

@@ -178,3 +178,9 @@ fn there_are_enough_errors_to_cause_the_retries() {
     };
     assert!(rate("failures/rate") >= rate("retries/rate"));
 }
+
+#[test]
+fn too_little_capacity_is_not_blamed_on_the_stall() {
+    let scene = last_scene("scenario=storm;capacity=500;do=5400001us:crash:n2");
+    assert!(scene.description().contains("Requests arrive faster than they’re served."));
+}
