@@ -34,7 +34,11 @@ fn has_fault(store: &Store) -> bool {
 
 fn has_dates_again(store: &Store) -> bool {
     let recording = store.recording();
-    has_recovered(recording, store.now())
+    let last_interval = recording.report.intervals[..recording.completed(store.now())].last();
+
+    // An interval that began before the recovery can include responses from before the fault.
+    last_interval.is_some_and(|interval| has_recovered(recording, interval.start))
+        && has_recovered(recording, store.now())
         && latest(store, PRODUCT.outgoing(recording), |stats| stats.succeeded) > 0
 }
 

@@ -124,3 +124,9 @@ fn rejecting_calls_to_a_crashed_product_is_not_needless() {
     assert_eq!(metric(run, Metric::Needless), 0);
     assert_eq!(violations(&format!("{run},3s:restart:n2")), ["dates-return"]);
 }
+
+#[test]
+fn dates_from_before_a_fault_do_not_count_as_returning() {
+    let run = "scenario=breaker;fault=slow;outage=1ms;do=1001001us:crash:n3";
+    assert_eq!(invariant_status(run, "dates-return"), hb_sim::InvariantStatus::NotTested);
+}
