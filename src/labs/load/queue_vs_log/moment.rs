@@ -78,10 +78,13 @@ pub(super) enum Activity {
 impl<'a> System<'a> {
     /// Reads each of a run's systems at `at`.
     pub fn all(world: &'a QueueVsLog, at: Micros) -> Vec<Self> {
-        // At the very instant that one delivery ends and the next starts, a worker would look idle.
-        let at = at.min(DURATION).next();
+        let at = at.min(DURATION);
         let models = world.params.models.iter().zip(world.recordings().iter());
-        models.map(|(&model, recording)| Self::new(&world.params, model, recording, at)).collect()
+        models
+            .map(|(&model, recording)| {
+                Self::new(&world.params, model, recording, reading_time(recording, at))
+            })
+            .collect()
     }
 
     fn new(params: &'a Params, model: Model, recording: &'a Recording, at: Micros) -> Self {
@@ -324,4 +327,10 @@ impl<'a> System<'a> {
         }
         partitions
     }
+}
+
+/// Returns the instant after `at`, because a worker would look idle just as one delivery ends and
+/// the next starts. Returns `at` itself if that would show a fault or a recovery early.
+fn reading_time(recording: &Recording, at: Micros) -> Micros {
+    if recording.faults_at(at) == recording.faults_at(at.next()) { at.next() } else { at }
 }

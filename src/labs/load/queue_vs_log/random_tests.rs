@@ -28,7 +28,7 @@ fn check(sample: &Sample<'_, QueueVsLog>) {
 fn check_picture(sample: &Sample<'_, QueueVsLog>, recording: &Recording) {
     for node in recording.nodes("worker") {
         let key = format!("{}/{}", recording.setup.label, names::worker(node.instance));
-        let faults = recording.active_faults(node, sample.at.next());
+        let faults = recording.active_faults(node, sample.at);
         let is_crashed = faults.contains(&FaultKind::Crash);
         assert_eq!(sample.scene.fault_of(&key).is_some(), is_crashed, "{key}");
 
@@ -73,7 +73,7 @@ fn check_causes(sample: &Sample<'_, QueueVsLog>, recording: &Recording, finding:
         }
         Finding::Backlog => params.sent_at(params.workers) <= now || params.timeout <= now,
         Finding::OwnerCrashed { worker } => recording
-            .faults_at(now)
+            .faults_at(sample.at)
             .iter()
             .any(|(node, faults)| node.instance == worker && faults.contains(&FaultKind::Crash)),
         Finding::Blocked { message, .. } => params.poison == Some(message),

@@ -132,3 +132,10 @@ fn a_crashed_worker_takes_nothing_over() {
     let scene = scene_at("models=log;crash=40s;do=50s:crash:n2", 88);
     assert!(!scene.description().contains("took over"));
 }
+
+#[test]
+fn a_worker_is_crashed_until_the_instant_that_it_restarts() {
+    let history = simulate("scenario=slow;do=50000001us:crash:n2,115000002us:restart:n2");
+    let scene = draw(&history, Micros(115_000_001), Canvas::Wide);
+    assert!(scene.fault_of("Queue/Worker B").is_some());
+}
