@@ -104,6 +104,11 @@ impl<'a> System<'a> {
         system
     }
 
+    /// Reads the same system at another time.
+    pub fn as_of(&self, at: Micros) -> Self {
+        Self::new(self.params, self.model(), self.recording, at)
+    }
+
     pub fn model(&self) -> Model {
         self.progress.model
     }

@@ -167,6 +167,15 @@ fn log_finding(system: &System<'_>) -> Option<Finding> {
         return Some(Finding::Replayed { at });
     }
 
+    // A rebalance after the last message matters less than one that got the work done.
+    let finished_at = system.progress.finished_at();
+    finished_at
+        .and_then(|at| latest_rebalance(&system.as_of(at)))
+        .or_else(|| latest_rebalance(system))
+}
+
+fn latest_rebalance(system: &System<'_>) -> Option<Finding> {
+    let partitions = || system.partitions.iter();
     let at = partitions().filter_map(|partition| partition.moved_at).max()?;
     let moved: Vec<_> = partitions().filter(|partition| partition.moved_at == Some(at)).collect();
     let [partition] = moved[..] else {

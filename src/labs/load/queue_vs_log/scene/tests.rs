@@ -139,3 +139,9 @@ fn a_worker_is_crashed_until_the_instant_that_it_restarts() {
     let scene = draw(&history, Micros(115_000_001), Canvas::Wide);
     assert!(scene.fault_of("Queue/Worker B").is_some());
 }
+
+#[test]
+fn a_late_rebalance_does_not_hide_the_takeover() {
+    let link = "scenario=sticky;partitions=1;do=20000001us:crash:n2,90000002us:restart:n2";
+    assert!(scene_at(link, 120).description().contains("Worker C took over at 28 s"));
+}
