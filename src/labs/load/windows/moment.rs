@@ -102,6 +102,12 @@ impl<'a> Moment<'a> {
         scores
     }
 
+    /// Returns whether a session has been merged into a larger one.
+    pub fn is_merged(&self, session: Span) -> bool {
+        let mut windows = self.world.operator().windows.iter();
+        windows.any(|window| window.span == session && window.merged_at.is_some())
+    }
+
     /// Returns a window's row on the dashboard, once one of its scores has arrived.
     pub fn row(&self, window: Span) -> Option<&Row> {
         self.rows.iter().find(|row| row.span == window)

@@ -115,3 +115,10 @@ fn a_full_bucket_has_a_padlock() {
 fn an_empty_window_that_has_expired_promises_no_sum() {
     assert_eq!(text("input=10:6:320:325;at=56s", "value/1").unwrap(), "No scores");
 }
+
+#[test]
+fn a_session_that_was_never_merged_is_partial() {
+    let link = "scenario=sessions;watermark-delay=10s;at=end";
+    assert_eq!(text(link, "value/2/note").unwrap(), "Partial");
+    assert_eq!(text(link, "value/3/note").unwrap(), "Outdated");
+}

@@ -25,7 +25,8 @@ pub(super) fn notes(moment: &Moment<'_>, row: &Row) -> Vec<String> {
     if moment.is_wrong(row) {
         return match row.expected {
             Some(sum) => vec![format!("Should be {sum}"), format!("not {sum}"), format!("≠{sum}")],
-            None => vec!["Outdated".to_owned(), "Old".to_owned()],
+            None if moment.is_merged(row.span) => vec!["Outdated".to_owned(), "Old".to_owned()],
+            None => vec!["Partial".to_owned(), "Part".to_owned()],
         };
     }
 
