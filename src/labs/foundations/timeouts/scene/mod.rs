@@ -58,7 +58,8 @@ pub fn stats(history: &History<Timeouts>, at: Micros) -> Vec<Stat> {
     let unit = params.unit_name();
     let rate = share(stats.false_timeouts, stats.pages);
     // A call that a retry rescues had a false timeout too, but only failures are counted.
-    let failing = if params.retries > 0 && stats.pages > 0 {
+    // The picture shows calls, so a share of pages always names its unit.
+    let failing = if params.retries > 0 && params.fan_out == 1 && stats.pages > 0 {
         format!("{rate} failed")
     } else {
         format!("{rate} of {unit}")

@@ -128,3 +128,10 @@ fn the_first_request_is_named_clear_of_the_retry() {
     assert!(scene.text_of("first/request").is_some());
     assert!(scene.has_room_for(retry_arrowhead));
 }
+
+#[test]
+fn with_retries_a_share_of_pages_names_its_unit() {
+    let history = simulate("scenario=slow-server;calls=2");
+
+    assert_eq!(stats(&history, history.end())[0].value, "6.2% of pages");
+}
