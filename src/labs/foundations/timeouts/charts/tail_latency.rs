@@ -68,9 +68,11 @@ pub fn summary(frame: &Frame<'_, Timeouts>) -> String {
         }
         None => String::new(),
     };
+    let repeats_latency = stats.extra_requests > 0 && world.params().correlation == 100;
+    let reason = if repeats_latency { " Each try is equally slow." } else { "" };
     format!(
         "At {TAIL_THRESHOLD} (the dots), {observed} of {unit} have no response, vs. {baseline} by \
-         just waiting.{cost}"
+         just waiting.{reason}{cost}"
     )
 }
 

@@ -50,3 +50,10 @@ fn each_line_follows_a_drag() {
         assert!((after.area.left - before.area.left - 100.0 * before.stride).abs() < 0.1);
     }
 }
+
+#[test]
+fn the_summary_says_when_a_hedge_cannot_be_faster() {
+    let summary = |link: &str| tail_latency::summary(&context(link).frame().unwrap());
+    assert!(summary("scenario=slow-everywhere;hedge=1ms;at=end").contains("equally slow"));
+    assert!(!summary("scenario=hedge;length=10s;at=end").contains("equally slow"));
+}
