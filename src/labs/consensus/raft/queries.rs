@@ -80,7 +80,7 @@ pub(super) fn describe_node(node: &Node) -> String {
             (_, None) => "idle".to_owned(),
             (Some(_), Some(last)) => format!("sent: {}", last.op.describe()),
             (None, Some(last)) => last.outcome.map_or_else(
-                || "gave up".to_owned(),
+                || "no result".to_owned(),
                 |outcome| describe_result(last.op, outcome.value),
             ),
         },

@@ -224,3 +224,10 @@ fn a_write_that_a_retry_saved_is_not_called_never_committed() {
     assert_eq!(text(link, "Ben/result").unwrap(), "✓ x = 101 saved");
     assert!(text(link, "callout").unwrap().ends_with("The client retried."));
 }
+
+#[test]
+fn a_client_that_crashes_during_a_request_has_no_result() {
+    let link = "scenario=crash;vote-fsync=2ms;reads=20ms;do=10ms:timeout:n3,264ms:crash:n3,\
+                800ms:restart:n3,1020784us:crash:n2;at=1580222us";
+    assert_eq!(text(link, "Ben/result").unwrap(), "no result");
+}

@@ -74,7 +74,7 @@ pub fn result(moment: &Moment<'_>, request: Request<'_>) -> (String, Tone) {
         let is_sending = (moment.world.in_flight())
             .any(|(_, envelope)| envelope.from == request.client && envelope.lost.is_none());
         let text = match operation.op {
-            _ if !request.is_pending => "gave up".to_owned(),
+            _ if !request.is_pending => "no result".to_owned(),
             _ if is_sending => operation.op.describe(),
             ClientOp::Write(key, value) => format!("{}: waiting", format_key_value(key, value)),
             ClientOp::Read(_) => "read: waiting".to_owned(),
