@@ -138,6 +138,9 @@ fn describe_mandate(protocol: &Election, leader: NodeId, mandate: Mandate) -> St
         Mandate::LateExpiry(old) => {
             format!("{} gave up its lease late, after {name} won.", protocol.name(old))
         }
+        Mandate::SlowClock(old) => {
+            format!("{}’s slow clock made its lease end late.", protocol.name(old))
+        }
         Mandate::HighestId => format!("{name} leads because it has the highest ID."),
         Mandate::NoAnswer => format!("{name} leads: no higher ID answered in time."),
         Mandate::FullLap => format!("{name} leads: its ID went all the way around."),

@@ -71,6 +71,8 @@ pub enum Mandate {
     LeaseExpired(NodeId),
     /// This other leader stepped down for its lease, but only after the election.
     LateExpiry(NodeId),
+    /// This other leader timed its lease on a slow clock, and stepped down after the election.
+    SlowClock(NodeId),
     HighestId,
     NoAnswer,
     FullLap,
@@ -205,6 +207,9 @@ fn mandate(history: &History<Cluster<Election>>, moment: &Moment, leader: NodeId
             .events_until(moment.at)
             .rfind(|event| event.note.is_some_and(|note| note.is_leadership_change()));
         let is_late = last_change.is_some_and(|event| event.node == old);
+        if is_late && has_only_run_slow(history, moment, old) {
+            return Mandate::SlowClock(old);
+        }
         return if is_late { Mandate::LateExpiry(old) } else { Mandate::LeaseExpired(old) };
     }
 
@@ -224,6 +229,16 @@ fn mandate(history: &History<Cluster<Election>>, moment: &Moment, leader: NodeId
         && listeners > 0
         && listeners + 1 == usize::from(protocol.node_count());
     victory.unwrap_or(Mandate::Initial { is_heard_by_all })
+}
+
+/// Returns whether a slow clock has delayed a node's timers, and no pause has.
+fn has_only_run_slow(history: &History<Cluster<Election>>, moment: &Moment, node: NodeId) -> bool {
+    let has_paused = history
+        .events_until(moment.at)
+        .any(|event| event.node == node && matches!(event.kind, EventKind::Paused));
+
+    // Only node 1's clock can run slow.
+    node == 1 && moment.protocol().slowdown_percent > 0 && !has_paused
 }
 
 /// Returns whether a vote can't be won, because no node is linked to enough running nodes.

@@ -60,9 +60,10 @@ fn check_causes(sample: &ElectionSample<'_>) {
         }),
         Situation::Powerless { leader, .. } | Situation::Silence(leader) => has_led(leader),
         Situation::Leads(leader, Mandate::Initial { .. }) => started_as_leader(leader),
-        Situation::Leads(_, Mandate::LeaseExpired(old) | Mandate::LateExpiry(old)) => {
-            notes_of(old).any(|note| note == Note::Lease(LeaseNote::Expired))
-        }
+        Situation::Leads(
+            _,
+            Mandate::LeaseExpired(old) | Mandate::LateExpiry(old) | Mandate::SlowClock(old),
+        ) => notes_of(old).any(|note| note == Note::Lease(LeaseNote::Expired)),
         Situation::Leads(leader, _) => has_won(leader),
         Situation::AfterSplitBrain(leader) => {
             has_won(leader) && history.is_violated(ONE_ACTIVE_LEADER, at)

@@ -375,7 +375,7 @@ fn grants_that_arrive_after_the_next_heartbeat_renew_the_lease() {
 #[test]
 fn a_lease_that_ends_late_gets_no_credit() {
     let callout = |link| explanation_of(link).callout.unwrap();
-    assert!(callout("scenario=slow-clock;at=end").contains("gave up its lease late"));
+    assert!(callout("scenario=slow-clock;at=end").contains("made its lease end late"));
     assert!(callout("scenario=slow-clock;clock-slowdown=0%;at=end").contains("lease ran out"));
 }
 
@@ -463,4 +463,18 @@ fn the_first_detector_is_capped_at_the_last_node() {
         "scenario=bully;nodes=3;leader=lowest;first-detector=9;do=0ms:crash:n1;at=end",
     );
     assert!(explanation.headline.starts_with("Node 3 is leader"), "{}", explanation.headline);
+}
+
+#[test]
+fn a_slow_clock_is_blamed_for_a_late_lease_unless_the_leader_paused() {
+    let callout = |faults: &str| {
+        let link = format!("scenario=slow-clock;lease=on;do=0ms:partition:n1.n2,{faults};at=end");
+        explanation_of(&link).callout.unwrap()
+    };
+
+    assert_eq!(
+        callout("3274664us:delay:m21:100ms"),
+        "Node 1’s slow clock made its lease end late."
+    );
+    assert!(callout("5s:pause:n1,6500ms:resume:n1").contains("gave up its lease late"));
 }
