@@ -69,6 +69,7 @@ fn describe_cause(cause: Cause) -> String {
             let writer = client_name(writer);
             let mistake = match mistake {
                 Mistake::OldRead(balance) => format!("{writer} built on an old read of ${balance}"),
+                Mistake::UnfencedRead => format!("{writer} read without raising the fence"),
                 Mistake::Late => format!("{writer}’s write landed after the lock expired"),
                 Mistake::LateDespiteCheck => {
                     format!("{writer} checked the lock, but the write landed late")

@@ -6,7 +6,7 @@ use hb_sim::{History, Micros};
 use super::account::{WritePolicy, WriteResult};
 use super::client::Phase;
 use super::invariants::valid_holders;
-use super::moment::{Activity, Fate, LeaseState, Moment};
+use super::moment::{Activity, Fate, LeaseState, Moment, Step};
 use super::protocol::Message;
 use super::{Fencing, Note, queries};
 
@@ -82,6 +82,8 @@ pub enum Cause {
 pub enum Mistake {
     /// It built on this outdated balance.
     OldRead(i64),
+    /// Its read left the fence low enough for an older write to get in.
+    UnfencedRead,
     Late,
     LateDespiteCheck,
 }
@@ -118,6 +120,11 @@ impl Outcome {
             }
             Some(Cause::Waiting { holder, waiter }) if was_unlock_lost(history, moment, waiter) => {
                 Cause::LostUnlock { holder, waiter }
+            }
+            Some(Cause::Erased { writer, victim, amount, mistake: Mistake::OldRead(_) })
+                if was_read_unfenced(history, moment) =>
+            {
+                Cause::Erased { writer, victim, amount, mistake: Mistake::UnfencedRead }
             }
             found => found.unwrap_or(Cause::Underway),
         };
@@ -169,6 +176,16 @@ fn erasure(moment: &Moment) -> Option<Cause> {
         (true, true) => Mistake::LateDespiteCheck,
     };
     Some(Cause::Erased { writer: last.client, victim, amount: moment.lost(), mistake })
+}
+
+/// Returns whether the fenced account is shown, and its last deposit's read didn't raise the fence.
+fn was_read_unfenced(history: &History<Cluster<Fencing>>, moment: &Moment) -> bool {
+    let Some(write) = moment.last_deposit().and_then(Step::deposit) else { return false };
+    moment.params().shown_account == WritePolicy::Fenced
+        && history.events_until(moment.at).any(|event| match event.note {
+            Some(Note::ReadServed(token, _, fence)) => token == write.token && fence < token,
+            _ => false,
+        })
 }
 
 fn rejection(moment: &Moment) -> Option<Cause> {

@@ -172,3 +172,11 @@ fn the_callout_reports_the_lost_read_that_kept_the_deposits_apart() {
     let callout = explanation_of(link).callout.unwrap();
     assert_eq!(callout, "Ana’s write was late, but Ben’s read was lost, so Ben retried.");
 }
+
+#[test]
+fn the_callout_reports_the_read_that_did_not_raise_the_fence() {
+    let link = "scenario=write-only-fencing;c2-step=250ms;\
+                do=204500us:delay:m5:10800ms,11009002us:crash:n4;at=11107001us";
+    let callout = explanation_of(link).callout.unwrap();
+    assert_eq!(callout, "Ben read without raising the fence, and erased Ana’s $20 deposit.");
+}
