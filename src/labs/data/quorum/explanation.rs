@@ -44,7 +44,7 @@ fn explain_unfinished(
     progress: Progress,
     causes: &Causes,
 ) -> Explanation {
-    let Params { w, r, .. } = protocol.params;
+    let Params { w, r, timeout, .. } = protocol.params;
     let name = protocol.short_name(client);
     let verb = match progress {
         Progress::Pending | Progress::Returned(_) => "has",
@@ -68,7 +68,12 @@ fn explain_unfinished(
         return explanation;
     }
     let size = if goal == Goal::Read { r } else { w };
-    explanation.with_callout(format!("Too few replies in time: {name} got {count} of {size}."))
+    explanation.with_callout(match timeout {
+        Some(timeout) if causes.is_empty() => {
+            format!("Too few replies in {timeout}: {name} got {count} of {size}.")
+        }
+        _ => format!("Too few replies in time: {name} got {count} of {size}."),
+    })
 }
 
 fn explain_saved(

@@ -102,7 +102,7 @@ pub(super) enum Cause {
     HandedOff,
     /// A message arrived while it was down.
     Down,
-    /// It was paused when the client timed out.
+    /// It was paused, with work waiting, when the client timed out.
     Paused,
     /// A message to or from it met a blocked link.
     Blocked,
@@ -200,7 +200,7 @@ impl Records<'_> {
             if event.node == client && matches!(event.note, Some(Note::TimedOut(_))) {
                 let world = self.history.world_at(entry.at);
                 for (_, node) in world.protocol().replicas() {
-                    if world.status(node) == Status::Paused {
+                    if world.status(node) == Status::Paused && world.waiting_for(node) > 0 {
                         causes.entry(node).or_insert(Cause::Paused);
                     }
                 }

@@ -403,3 +403,10 @@ fn a_read_and_a_timeout_are_key_moments() {
 
     assert_eq!(marks, [Importance::Milestone, Importance::Setback]);
 }
+
+#[test]
+fn a_timeout_does_not_blame_a_pause_that_held_nothing_up() {
+    let explanation = explanation_of("scenario=repair;timeout=1ms;do=1927us:pause:n4;at=end");
+    assert!(explanation.headline.ends_with("may still take effect."));
+    assert_eq!(explanation.callout.unwrap(), "Too few replies in 1 ms: Ana got 0 of 1.");
+}
