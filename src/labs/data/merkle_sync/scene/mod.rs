@@ -31,6 +31,8 @@ const SIGN_SIZE: f64 = 13.0;
 const SKIP_LABEL_RISE: f64 = 15.0;
 /// With more stale keys than this, thick ticks would run together.
 const MAX_THICK_TICKS: usize = 50;
+/// How many arrows fit side by side between the replicas.
+const MAX_ARROWS: u32 = 32;
 
 /// Draws the comparison as of `at`. The hashes and values are those from before the repair.
 pub fn draw(history: &History<MerkleSync>, at: Micros, canvas: Canvas) -> Scene {
@@ -303,15 +305,19 @@ impl Painter<'_> {
         self.scene.add("stale", Label::note(wording::stale_keys(self.world), anchor));
     }
 
-    /// Draws an arrow from A to B in each column that has had keys copied.
+    /// Draws an arrow from A to B for each group of copied keys in a column.
     fn copies(&mut self) {
         let layout = self.layout;
         let sent = self.world.sent_leaves().iter().flat_map(|leaf| layout.params.key_range(*leaf));
         let sent: Vec<u32> = sent.collect();
         let column_of = |key: &u32| key * COLUMNS / layout.params.keys;
+        let max_gap = layout.params.keys.div_ceil(MAX_ARROWS);
+        let share_arrow = |left: &u32, right: &u32| {
+            column_of(left) == column_of(right) && left.abs_diff(*right) <= max_gap
+        };
 
         let mut arrows: Vec<Rect> = Vec::new();
-        for keys in sent.chunk_by(|left, right| column_of(left) == column_of(right)) {
+        for keys in sent.chunk_by(share_arrow) {
             let key = keys[keys.len() / 2];
             let [from, to] = [Side::Fresh, Side::Stale].map(|side| layout.span(side, key..key + 1));
             let route = Route::between(from, to);

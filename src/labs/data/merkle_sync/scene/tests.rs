@@ -49,3 +49,10 @@ fn overstreaming_is_explained() {
     let scene = final_scene("differences=1;levels=5");
     assert_eq!(scene.text_of("callout").unwrap(), "Leaves are sent whole: 32 keys to repair 1.");
 }
+
+#[test]
+fn separate_leaves_in_one_column_each_get_an_arrow() {
+    let scene = final_scene("scenario=ten;levels=5");
+    let arrows = scene.into_elements().filter(|(key, _)| key.starts_with("copy/"));
+    assert_eq!(arrows.count(), 8);
+}
