@@ -20,15 +20,24 @@ pub(super) fn draw(scene: &mut Scene, moments: &[Moment<'_>], canvas: Canvas) {
         heading(scene, moment, users);
         shards(scene, moment, users, line);
 
-        let faults = Vec::from_iter(moment.shards.iter().filter_map(wording::fault));
-        if faults.is_empty() {
-            scan(scene, moment, line);
-        } else {
-            let texts = [faults.join(", "), format!("{} faulty shards", faults.len())];
-            let labels = texts.map(|text| Label::new(text, line.below(10.0), Tone::Red));
-            scene.add_first_that_fits(format!("{}/faults", moment.strategy.id()), labels);
+        match moment.shards.iter().position(|shard| wording::fault(shard).is_some()) {
+            Some(first) => faults(scene, moment, line, first),
+            None => scan(scene, moment, line),
         }
     }
+}
+
+/// Names the faults: under the `first` faulty shard if it is the only one, or else in the middle.
+fn faults(scene: &mut Scene, moment: &Moment<'_>, line: Rect, first: usize) {
+    let names = Vec::from_iter(moment.shards.iter().filter_map(wording::fault));
+    let slot = if names.len() == 1 { line.column(first, moment.shards.len()) } else { line };
+    let candidates = [
+        (names.join(", "), slot),
+        (names.join(", "), line),
+        (format!("{} faulty shards", names.len()), line),
+    ];
+    let labels = candidates.map(|(text, area)| Label::new(text, area.below(10.0), Tone::Red));
+    scene.add_first_that_fits(format!("{}/faults", moment.strategy.id()), labels);
 }
 
 /// Adds the users, between the strategy's name and its result.

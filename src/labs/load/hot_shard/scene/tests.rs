@@ -129,3 +129,15 @@ fn an_idle_groups_load_is_plain_zero() {
     );
     assert_eq!(scene.text_of("rest/load").unwrap(), "0%");
 }
+
+#[test]
+fn a_comparison_names_a_fault_under_its_shard() {
+    let scene = last_scene("scenario=timestamps;cache=20;do=40001us:crash:n3");
+    let first_line = Rect { bottom: 114.0, ..Canvas::Wide.bounds().expanded(-8.0) };
+    let is_labeled = |index: usize| {
+        let anchor = first_line.column(index, 10).below(10.0);
+        !scene.has_room_for(Rect::around(anchor, 1.0, 1.0))
+    };
+    assert!(is_labeled(2));
+    assert!(!is_labeled(3));
+}
