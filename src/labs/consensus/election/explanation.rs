@@ -68,6 +68,17 @@ impl Outcome {
             Situation::Stalled => Explanation::new(format!("{summary} The election has stalled."))
                 .with_callout("The election has stalled, and no leader is up.")
                 .violating(&[EVENTUAL_LEADER]),
+            Situation::LeftWaiting { node, skipped_by } => {
+                let waiting = name(node);
+                let callout = match skipped_by {
+                    Some(sender) => format!("An ack timeout made {} skip {waiting}.", name(sender)),
+                    None => format!("No message is on its way to {waiting}."),
+                };
+
+                Explanation::new(format!("{leaders}, but {waiting} is stuck waiting for a leader."))
+                    .with_callout(callout)
+                    .violating(&[EVENTUAL_LEADER])
+            }
             Situation::Restarting => {
                 status.with_callout("Timeouts restart the election before it ends.")
             }

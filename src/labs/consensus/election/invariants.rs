@@ -26,7 +26,7 @@ pub(super) const ALL: &[Property<Cluster<Election>>] = &[
         )
         .check(single_self_declared_leader)
         .tested_when(has_had_election, "No election has started."),
-    Property::new(EVENTUAL_LEADER, "A leader is eventually elected")
+    Property::new(EVENTUAL_LEADER, "No node waits forever for a leader")
         .description(
             "Elections never stall: while a node is waiting for a leader, a message is in flight \
              or a timer is running.",
@@ -152,21 +152,20 @@ fn single_self_declared_leader(world: &Cluster<Election>) -> Result<(), Violatio
     }
 }
 
-/// Fails if a live node is waiting for a leader and no event is left that could elect one.
-pub(super) fn leader_eventually_elected(world: &Cluster<Election>) -> Result<(), Violation> {
+/// Returns a live node that is waiting for a leader, if no event is left that could give it one.
+pub(super) fn stalled_node(world: &Cluster<Election>) -> Option<NodeId> {
     let is_waiting = |role| matches!(role, Role::Candidate | Role::Waiting);
     let mut up = (1..).zip(world.members()).filter(|(_, member)| member.status == Status::Up);
-    let Some((node, _)) = up.find(|(_, member)| is_waiting(member.state.role)) else {
-        return Ok(());
-    };
+    let (node, _) = up.find(|(_, member)| is_waiting(member.state.role))?;
 
     let mut nodes = (1..).zip(world.members());
     let is_quiescent = world.in_flight().next().is_none()
         && nodes.all(|(node, member)| member.timers.is_empty() && world.waiting_for(node) == 0);
-    if !is_quiescent {
-        return Ok(());
-    }
+    is_quiescent.then_some(node)
+}
 
+fn leader_eventually_elected(world: &Cluster<Election>) -> Result<(), Violation> {
+    let Some(node) = stalled_node(world) else { return Ok(()) };
     violated(format!(
         "{} is waiting for a leader, but the election has stalled",
         world.protocol().name(node)

@@ -5,7 +5,7 @@ use hb_sim::{History, Micros};
 
 use super::bully::{BullyNote, BullyStep};
 use super::cost::count_messages;
-use super::invariants::{ONE_ACTIVE_LEADER, ONE_SELF_DECLARED_LEADER, leader_eventually_elected};
+use super::invariants::{ONE_ACTIVE_LEADER, ONE_SELF_DECLARED_LEADER, stalled_node};
 use super::majority::VoteNote;
 use super::moment::Moment;
 use super::narration::{ElectionReason, Note};
@@ -50,6 +50,9 @@ pub enum Situation {
     AfterRivalClaims(NodeId),
     /// A node waits for a leader, and nothing more will happen.
     Stalled,
+    /// There is a leader, but this node still waits for one, and nothing more will happen. The ring
+    /// may have been routed around it.
+    LeftWaiting { node: NodeId, skipped_by: Option<NodeId> },
     /// Nodes on the ring timed out during an election, and IDs were dropped as outdated.
     Restarting,
     /// IDs are going around the ring.
@@ -175,10 +178,10 @@ fn situation(history: &History<Cluster<Election>>, moment: &Moment) -> Situation
             {
                 Situation::AfterRivalClaims(leader)
             }
-            reason => Situation::Leads(leader, reason),
+            reason => left_waiting(history, moment).unwrap_or(Situation::Leads(leader, reason)),
         },
         _ if lacks_quorum(moment) => Situation::Unwinnable,
-        _ if leader_eventually_elected(world).is_err() => Situation::Stalled,
+        _ if stalled_node(world).is_some() => Situation::Stalled,
         _ if has_token && !world.has_faults() && is_restarting(history, moment.at) => {
             Situation::Restarting
         }
@@ -187,6 +190,19 @@ fn situation(history: &History<Cluster<Election>>, moment: &Moment) -> Situation
         (None, Some((_, leader))) => Situation::Silence(leader),
         (None, None) => Situation::Vacant,
     }
+}
+
+/// Finds a node that will never stop waiting, and any node that skipped it and still does.
+fn left_waiting(history: &History<Cluster<Election>>, moment: &Moment) -> Option<Situation> {
+    let node = stalled_node(&moment.world)?;
+    let is_bypassed = moment.world.states().all(|state| state.next != node);
+    let skip = history.events_until(moment.at).rfind(|event| match event.note {
+        Some(Note::Ring(RingNote::SuccessorSkipped(skipped, _))) => skipped == node,
+        _ => false,
+    });
+
+    let skipped_by = skip.filter(|_| is_bypassed).map(|event| event.node);
+    Some(Situation::LeftWaiting { node, skipped_by })
 }
 
 /// Returns whether, since the ring last elected a leader, a waiting node timed out and a token was

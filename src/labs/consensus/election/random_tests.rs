@@ -71,7 +71,15 @@ fn check_causes(sample: &ElectionSample<'_>) {
         Situation::AfterRivalClaims(leader) => {
             has_won(leader) && history.is_violated(ONE_SELF_DECLARED_LEADER, at)
         }
-        Situation::Stalled => world.in_flight().next().is_none(),
+        Situation::LeftWaiting { node, skipped_by: Some(sender) } => {
+            notes_of(sender).any(|note| match note {
+                Note::Ring(RingNote::SuccessorSkipped(skipped, _)) => skipped == node,
+                _ => false,
+            })
+        }
+        Situation::Stalled | Situation::LeftWaiting { skipped_by: None, .. } => {
+            world.in_flight().next().is_none()
+        }
         Situation::Restarting => history
             .events_until(at)
             .any(|event| matches!(event.note, Some(Note::Ring(RingNote::Outdated(..))))),

@@ -113,3 +113,11 @@ fn a_short_timeout_keeps_restarting_a_ring_election() {
                 do=266364us:pause:n2,293747us:resume:n2;at=end";
     assert_eq!(text(link, "callout").unwrap(), "Timeouts restart the election before it ends.");
 }
+
+#[test]
+fn a_skipped_node_is_left_waiting() {
+    let link = "scenario=ring;ring-repair=on;delay=20ms;do=5us:drop:m4;at=end";
+    let headline = explanation_of(link).headline;
+    assert_eq!(headline, "Node 5 is leader, but Node 3 is stuck waiting for a leader.");
+    assert_eq!(text(link, "callout").unwrap(), "An ack timeout made Node 4 skip Node 3.");
+}
