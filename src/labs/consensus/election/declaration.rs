@@ -186,7 +186,7 @@ pub(super) const SUSPECT_ACTION: &str = "miss";
 pub(super) const WRITE_ACTION: &str = "write";
 
 pub(super) const SUSPECT: ActionKind =
-    ActionKind::new(SUSPECT_ACTION, "Suspect leader", TargetKind::Node).help(
+    ActionKind::new(SUSPECT_ACTION, "Start an election", TargetKind::Node).help(
         "The node suspects, rightly or not, that its leader has failed and starts an election.",
     );
 

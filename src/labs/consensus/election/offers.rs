@@ -11,7 +11,6 @@ use super::protocol::{Node, Role};
 
 /// The values that the reader's writes use.
 const VALUES: [i64; 9] = [10, 20, 30, 40, 50, 60, 70, 80, 90];
-const CAMPAIGN_LABEL: &str = "Start an election";
 const NO_LEADER: &str = "There is no leader until a node wins an election.";
 
 /// Returns the offers for a selection.
@@ -54,7 +53,7 @@ fn next_steps(world: &Cluster<Election>) -> Vec<Offer> {
 
     let election = match running(world).find(|(_, state)| state.role != Role::Leader) {
         Some((node, state)) => campaign(world, node, state),
-        None => Offer::refuse(&SUSPECT, "No follower is running.").labeled(CAMPAIGN_LABEL),
+        None => Offer::refuse(&SUSPECT, "No follower is running."),
     };
     vec![
         at_leader(&faults::CRASH).labeled("Crash the leader"),
@@ -65,12 +64,11 @@ fn next_steps(world: &Cluster<Election>) -> Vec<Offer> {
 }
 
 fn campaign(world: &Cluster<Election>, node: NodeId, state: &Node) -> Offer {
-    let offer = if world.protocol().is_lease_bound(state) {
+    if world.protocol().is_lease_bound(state) {
         Offer::refuse(&SUSPECT, "A node can’t start an election until the lease runs out.")
     } else {
         Offer::act(&SUSPECT, ActionTarget::Node(node))
-    };
-    offer.labeled(CAMPAIGN_LABEL)
+    }
 }
 
 fn running(world: &Cluster<Election>) -> impl Iterator<Item = (NodeId, &Node)> {
@@ -93,6 +91,8 @@ mod tests {
     use crate::election::scene;
 
     hb_test_support::lab_helpers!(Cluster<Election>);
+
+    const CAMPAIGN_LABEL: &str = "Start an election";
 
     #[test]
     fn nodes_links_and_messages_have_offers() {
