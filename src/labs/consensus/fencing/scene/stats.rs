@@ -27,9 +27,10 @@ pub fn stats(history: &History<Cluster<Fencing>>, at: Micros) -> Vec<Stat> {
     } else {
         format!("token {}", moment.params().token(account.fence))
     };
+    let fence_label = if moment.params().unordered_tokens { "Unordered fence" } else { "Fence" };
     stats.extend(match account.policy {
         WritePolicy::Unfenced => None,
-        WritePolicy::Fenced => Some(Stat::new("Fence", fence, Tone::Ink)),
+        WritePolicy::Fenced => Some(Stat::new(fence_label, fence, Tone::Ink)),
         WritePolicy::Versioned => {
             Some(Stat::new("Version", account.version.to_string(), Tone::Ink))
         }

@@ -141,3 +141,13 @@ fn the_callout_names_a_lost_unlock() {
     let callout = explanation_of(link).callout.unwrap();
     assert_eq!(callout, "Ana’s unlock message was lost, and Ben is still waiting.");
 }
+
+#[test]
+fn a_fence_that_can_go_down_is_labeled_unordered() {
+    let link = "scenario=unordered-tokens;c2-start=250ms;\
+                do=10001001us:pause:n1,11860003us:resume:n1";
+    let history = simulate(link);
+    let fence = stats(&history, history.end()).pop().unwrap();
+    assert_eq!(fence.label, "Unordered fence");
+    assert_eq!(fence.value, "token 33");
+}
