@@ -25,7 +25,10 @@ pub(super) const ALL: &[Property<HashRing>] = &[
              ring; every scheme needs at least one serving server.",
         )
         .check(has_live_replica)
-        .tested_when(has_failed_replica, "No server that holds a ring’s replicas has failed."),
+        .tested_when(
+            has_failed_replica,
+            "No replica has failed. Only the Ring scheme has replicas.",
+        ),
     Property::new("within-bound", "No server exceeds its load bound")
         .description(
             "No server holds more than (1 + ε) times its fair share of keys, rounded up. Only the \
