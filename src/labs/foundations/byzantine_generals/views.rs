@@ -9,7 +9,7 @@ use super::{Generals, offers};
 pub fn views() -> Views {
     Views::new([
         View::scene("Generals", scene::draw, scene::stats)
-            .with_hint("Select a traitor’s message to change it.")
+            .with_hint("Select a traitor to change what it says.")
             .with_shortcut("Flip the message from", offers::flip),
         View::picture("indistinguishable-runs", "Who is lying?", |frame, canvas| {
             twins::draw(frame.history, frame.at, canvas)
