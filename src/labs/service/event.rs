@@ -1,6 +1,6 @@
 //! The event log: one entry per reporting interval, plus faults and state changes.
 
-use hb_service_sim::{Change, Fault, Scope, Topology};
+use hb_service_sim::{Change, Fault, Scope};
 use hb_sim::{Importance, Micros};
 use serde::Serialize;
 
@@ -59,7 +59,7 @@ impl Event {
                 });
                 parts.collect::<Vec<_>>().join("; ")
             }
-            Self::Fault(fault) => describe_fault(fault, &recordings[0].report.topology),
+            Self::Fault(fault) => describe_fault(fault, recordings),
             Self::Change(sentence) | Self::Halt(sentence) => sentence.clone(),
         }
     }
@@ -155,7 +155,8 @@ fn describe_change(event: &hb_service_sim::Event, recording: &Recording) -> Stri
     }
 }
 
-fn describe_fault(fault: &Fault, topology: &Topology) -> String {
+fn describe_fault(fault: &Fault, recordings: &[Recording]) -> String {
+    let topology = &recordings[0].report.topology;
     let subject = match &fault.component {
         Some(name) => {
             let has_siblings =
@@ -164,5 +165,9 @@ fn describe_fault(fault: &Fault, topology: &Topology) -> String {
         }
         None => format::instance("zone", fault.zone),
     };
+
+    if recordings.iter().all(|recording| recording.is_repeated_crash(fault)) {
+        return format!("{subject} would crash, but is already down");
+    }
     format!("{subject} {}", fault.kind.describe())
 }

@@ -8,6 +8,10 @@ use hb_sim::prose::join_names;
 
 use crate::Recording;
 
+/// The log gives each entry its own microsecond, so it can list an action up to this long after the
+/// simulator applied it.
+const MAX_LOG_DELAY: Micros = Micros::from_millis(1);
+
 impl Recording {
     /// Returns the faults in effect on an instance at `at`, oldest first.
     pub fn active_faults(&self, node: Node, at: Micros) -> Vec<FaultKind> {
@@ -47,6 +51,29 @@ impl Recording {
             (!words.is_empty()).then(|| format!("{name} is {}.", join_names(&words)))
         };
         self.faults_at(at).into_iter().filter_map(describe).collect()
+    }
+
+    /// Returns whether this fault crashes only instances that were already down.
+    pub(super) fn is_repeated_crash(&self, fault: &Fault) -> bool {
+        let (FaultKind::Crash, Some(component)) = (fault.kind, &fault.component) else {
+            return false;
+        };
+
+        let earlier = fault.at.minus(MAX_LOG_DELAY);
+        let was_down = |node: Node| {
+            let has_restarted = self.events_until(fault.at).iter().any(|event| {
+                event.node == node
+                    && event.at > earlier
+                    && matches!(event.change, Change::Fault(FaultKind::Restart))
+            });
+            self.active_faults(node, earlier).contains(&FaultKind::Crash) && !has_restarted
+        };
+
+        let mut nodes = self
+            .nodes(component)
+            .filter(|node| fault.instance.is_none_or(|only| only == node.instance))
+            .peekable();
+        fault.at >= MAX_LOG_DELAY && nodes.peek().is_some() && nodes.all(was_down)
     }
 
     /// Returns whether the design has an instance that this fault would change.

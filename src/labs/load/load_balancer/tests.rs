@@ -182,3 +182,9 @@ fn a_brief_crash_does_not_hide_a_server_that_attracts_errors() {
     assert!(explanation.headline.contains("Server C crashed"));
     assert_eq!(explanation.callout.unwrap(), "Server J fails instantly, so it looks least busy.");
 }
+
+#[test]
+fn a_cold_server_does_not_crash_before_it_starts() {
+    let history = simulate("scenario=cold-server;rate=80;servers=2;do=1500001us:crash:n2");
+    assert!(history.transcript().contains("Server B would crash, but is already down"));
+}

@@ -102,3 +102,12 @@ fn a_poison_message_blocks_all_of_its_workers_partitions() {
     let link = "scenario=assignors;poison=6;topics=2;do=5000001us:crash:n2;at=end";
     assert_eq!(explanation_of(link).callout.unwrap(), "m6 failed, and blocks 6 partitions.");
 }
+
+#[test]
+fn a_worker_that_is_down_does_not_crash_again() {
+    let link = "scenario=sticky;partitions=1;do=20000001us:crash:n2,90000002us:restart:n2";
+    let log = simulate(link).transcript();
+
+    assert_eq!(log.matches("Worker B crashes").count(), 1, "{log}");
+    assert!(log.contains("Worker B would crash, but is already down"), "{log}");
+}
