@@ -227,8 +227,8 @@ fn requests(scene: &mut Scene, plot: &Plot, moment: &Moment<'_>) {
 /// Adds a bracket under the most requests that have got through within a second.
 fn peak(scene: &mut Scene, plot: &Plot, moment: &Moment<'_>) {
     let Some(last) = moment.peak_departures().max() else { return };
-    let [left, _] = plot.edges(moment.peak.start);
-    let [_, right] = plot.edges(last);
+    let [left, _] = bracket_edges(plot, moment, moment.peak.start);
+    let [_, right] = bracket_edges(plot, moment, last);
     let (mark, tone) = wording::verdict(moment);
     let bracket = format!("M{left:.1} {:.1}v6H{right:.1}v-6", plot.bounds.bottom + 5.0);
     scene.add("timeline/bracket", Mark::path(bracket, tone));
@@ -241,6 +241,19 @@ fn peak(scene: &mut Scene, plot: &Plot, moment: &Moment<'_>) {
     let reach = label(0.0).bounds().right;
     let x = left.midpoint(right).max(plot.bounds.left + reach).min(plot.bounds.right - reach);
     scene.add("timeline/peak", label(x));
+}
+
+/// Returns where the bracket would start and end for a request that got through at `time`. The
+/// dots in a column share its width, because a second can include only some of them.
+fn bracket_edges(plot: &Plot, moment: &Moment<'_>, time: Micros) -> [f64; 2] {
+    let column_of = |departed| column(departed, plot.columns_per_window);
+    let dots = Vec::from_iter(moment.departures().filter(|&dot| column_of(dot) == column_of(time)));
+    let earlier = dots.iter().filter(|&&dot| dot < time).count();
+    let later = dots.iter().filter(|&&dot| dot > time).count();
+
+    let [left, right] = plot.edges(time);
+    let share = (right - left) / dots.len().max(1) as f64;
+    [left + share * earlier as f64, right - share * later as f64]
 }
 
 #[cfg(test)]
@@ -262,5 +275,19 @@ mod tests {
             Vec::from_iter(moment.departures().map(|time| column(time, plot.columns_per_window)));
         let gaps = BTreeSet::from_iter(columns.windows(2).map(|pair| pair[1] - pair[0]));
         assert_eq!(gaps.len(), 1, "{columns:?}");
+    }
+
+    #[test]
+    fn the_bracket_covers_only_part_of_a_column_that_is_partly_counted() {
+        let history = simulate("scenario=sustained;algorithm=token-bucket;start=400ms");
+        let moment = Moment::read(history.last(), history.end());
+        let bounds = Rect::new(0.0, 0.0, 600.0, 80.0);
+        let plot = Plot { columns_per_window: 9, ..Plot::new(bounds, &moment) };
+
+        // One of the last column's two dots is in the busiest second.
+        let last = moment.peak_departures().max().unwrap();
+        let [left, right] = plot.edges(last);
+        let [_, end] = bracket_edges(&plot, &moment, last);
+        assert!((end - left.midpoint(right)).abs() < 0.01);
     }
 }
