@@ -378,13 +378,18 @@ impl Parameter {
             return Ok(value);
         }
 
+        // A label for zero, such as "random", makes no sense as a bound.
+        let number = |amount| match self.unit() {
+            Some(unit) if amount == 0 => unit.display(0),
+            _ => self.display(amount),
+        };
         let reason = format!(
             "{} ({}) must be between {} and {}, not {}",
             self.label,
             self.id,
-            self.display(min),
-            self.display(max),
-            self.display(value)
+            number(min),
+            number(max),
+            number(value)
         );
         Err(InvalidValue { reason, nearest: Some(value.clamp(min, max)) })
     }
@@ -472,5 +477,19 @@ mod tests {
         let malformed = OFFSET.parse("1e999").unwrap_err();
         assert_eq!(malformed.nearest, None);
         assert!(malformed.reason.contains("such as 50ms"), "{malformed}");
+    }
+
+    #[test]
+    fn a_range_does_not_use_the_zero_label() {
+        let kind = Kind::Number {
+            unit: Unit::Time,
+            min: 0,
+            max: 500_000,
+            default: 0,
+            scale: Scale::Linear { step: 1_000 },
+            zero_label: Some("none"),
+        };
+        let reason = Parameter { kind, ..OFFSET }.parse("9s").unwrap_err().reason;
+        assert!(reason.contains("between 0 ms and 500 ms"), "{reason}");
     }
 }
