@@ -12,7 +12,7 @@ const HINT: &str = "Select a gateway or a phone to change what it does.";
 /// Returns the lab's views.
 pub fn views() -> Views {
     Views::new([
-        View::scene("Reconnects", scene::draw, scene::stats)
+        View::scene("Presence", scene::draw, scene::stats)
             .with_hint(HINT)
             .without_controls(&["timeout"]),
         View::picture("ghost-users", "Ghost users", |frame, canvas| {
@@ -46,5 +46,11 @@ mod tests {
 
         let crash = "scenario=jitter;at=end";
         assert_ne!(summary(crash).unwrap(), explanation_of(crash).headline);
+    }
+
+    #[test]
+    fn the_scenes_name_fits_a_run_without_reconnects() {
+        assert!(!simulate("scenario=update-storm;crash=off;resume=on").last().params().crashes);
+        assert_eq!(views().all[0].name, "Presence");
     }
 }
