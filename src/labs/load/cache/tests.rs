@@ -140,4 +140,5 @@ fn the_policy_table_says_that_it_ignores_the_runs_faults() {
     let views = super::views();
     let policies = views.all.iter().find(|view| view.id == "policies").unwrap();
     assert!(policies.hint.unwrap().contains("from other runs"));
+    assert!(policies.hint.unwrap().contains("open the Cache view"));
 }

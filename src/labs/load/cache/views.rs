@@ -11,7 +11,9 @@ pub fn views() -> Views {
         service::charts::<Caching>("load", "Database load", charts::ALL),
         service::trace(),
         View::editor("policies", "Policies", Editor::CachePolicies)
-            .with_hint("The table’s numbers come from other runs, without your faults.")
+            .with_hint(
+                "The table is from other runs. For faults and violations, open the Cache view.",
+            )
             // Reading `LAB` at run time would link its exports into the lab's chunk.
             .without_controls(const { LAB.key_parameters }),
     ])
