@@ -223,7 +223,7 @@ fn mandate(history: &History<Cluster<Election>>, moment: &Moment, leader: NodeId
             .events_until(moment.at)
             .rfind(|event| event.note.is_some_and(|note| note.is_leadership_change()));
         let is_late = last_change.is_some_and(|event| event.node == old);
-        if is_late && has_only_run_slow(history, moment, old) {
+        if is_late && is_slow_clock_to_blame(history, moment, old) {
             return Mandate::SlowClock(old);
         }
         return if is_late { Mandate::LateExpiry(old) } else { Mandate::LeaseExpired(old) };
@@ -247,14 +247,22 @@ fn mandate(history: &History<Cluster<Election>>, moment: &Moment, leader: NodeId
     victory.unwrap_or(Mandate::Initial { is_heard_by_all })
 }
 
-/// Returns whether a slow clock has delayed a node's timers, and no pause has.
-fn has_only_run_slow(history: &History<Cluster<Election>>, moment: &Moment, node: NodeId) -> bool {
+/// Returns whether a slow clock is the only reason that a node's lease could have ended late.
+fn is_slow_clock_to_blame(
+    history: &History<Cluster<Election>>,
+    moment: &Moment,
+    node: NodeId,
+) -> bool {
     let has_paused = history
         .events_until(moment.at)
         .any(|event| event.node == node && matches!(event.kind, EventKind::Paused));
 
+    // With a smaller quorum, the old leader can keep renewing its lease.
+    let protocol = moment.protocol();
+    let needs_majority = 2 * protocol.quorum > usize::from(protocol.node_count());
+
     // Only node 1's clock can run slow.
-    node == 1 && moment.protocol().slowdown_percent > 0 && !has_paused
+    node == 1 && protocol.slowdown_percent > 0 && needs_majority && !has_paused
 }
 
 /// Returns whether a vote can't be won, because no node is linked to enough running nodes.

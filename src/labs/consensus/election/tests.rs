@@ -478,3 +478,11 @@ fn a_slow_clock_is_blamed_for_a_late_lease_unless_the_leader_paused() {
     );
     assert!(callout("5s:pause:n1,6500ms:resume:n1").contains("gave up its lease late"));
 }
+
+#[test]
+fn a_slow_clock_is_not_blamed_for_a_lease_that_was_renewed() {
+    let link = "scenario=slow-clock;clock-slowdown=5%;nodes=4;quorum=half;\
+                do=0ms:partition:n1.n2,6s:crash:n2;at=end";
+    let callout = explanation_of(link).callout.unwrap();
+    assert_eq!(callout, "Node 1 gave up its lease late, after Node 4 won.");
+}
