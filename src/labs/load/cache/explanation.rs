@@ -100,8 +100,16 @@ impl Anomalies {
 impl Finding {
     const fn describe(self) -> &'static str {
         match self {
-            Self::CacheDown => "Only the crashed cache can query the database.",
-            Self::DatabaseDown => "The database is down, so any miss fails.",
+            Self::CacheDown { has_timeouts: true } => "Requests timed out. Now the cache is down.",
+            Self::CacheDown { has_timeouts: false } => {
+                "Only the crashed cache can query the database."
+            }
+            Self::DatabaseDown { has_timeouts: true } => {
+                "Requests timed out. Now the database is down."
+            }
+            Self::DatabaseDown { has_timeouts: false } => {
+                "The database is down, so any miss fails."
+            }
             Self::LostWrites => "The cache lost writes that it hadn’t saved yet.",
             Self::NeverInvalidated => "A write leaves the old value in the cache.",
             Self::StaleSet => "A slow read put an old value back in the cache.",

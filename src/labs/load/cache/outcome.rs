@@ -57,8 +57,13 @@ pub(super) enum MissCause {
 /// The most important thing that the simulator has recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Finding {
-    CacheDown,
-    DatabaseDown,
+    CacheDown {
+        /// Whether requests have also timed out, which a crash doesn't cause.
+        has_timeouts: bool,
+    },
+    DatabaseDown {
+        has_timeouts: bool,
+    },
     LostWrites,
     /// Reads are stale, and writes never touch the cache.
     NeverInvalidated,
@@ -139,6 +144,10 @@ fn has_queue(period: &Period<'_>) -> bool {
     period.series(DATABASE).last().is_some_and(|stats| stats.queued.last > 0)
 }
 
+fn has_timeouts(period: &Period<'_>) -> bool {
+    period.sum(Scope::Overall, |stats| stats.failed_with(Failure::Timeout)) > 0
+}
+
 fn miss_cause(recording: &Recording, at: Micros) -> Option<MissCause> {
     let period = Period::so_far(recording, at);
     let waits = period.sum(CACHE, waited);
@@ -162,11 +171,12 @@ fn harm(lab: &Caching, recording: &Recording, at: Micros) -> Option<Finding> {
         .map(|component| recording.active_faults(Node { component, instance: 0 }, at));
     let period = Period::so_far(recording, at);
     let is_slow = database.iter().any(|fault| matches!(fault, FaultKind::Slow(_)));
+    let has_timeouts = has_timeouts(&period);
 
     if cache.contains(&FaultKind::Crash) {
-        Some(Finding::CacheDown)
+        Some(Finding::CacheDown { has_timeouts })
     } else if database.contains(&FaultKind::Crash) {
-        Some(Finding::DatabaseDown)
+        Some(Finding::DatabaseDown { has_timeouts })
     } else if anomaly_by(recording, AnomalyKind::LostWrite, at).is_some() {
         Some(Finding::LostWrites)
     } else if anomaly_by(recording, AnomalyKind::StaleRead, at).is_some() {
@@ -181,8 +191,6 @@ fn harm(lab: &Caching, recording: &Recording, at: Micros) -> Option<Finding> {
             .into_iter()
             .flat_map(|scope| period.failures(scope))
             .any(|(failure, _)| matches!(failure, Failure::Unavailable | Failure::Reset));
-        let has_timeouts =
-            period.sum(Scope::Overall, |stats| stats.failed_with(Failure::Timeout)) > 0;
         match most_common {
             Failure::Timeout => is_slow.then_some(Finding::SlowDatabase),
             _ => has_crash_failures.then_some(Finding::FailedInCrash { has_timeouts }),
@@ -198,7 +206,7 @@ fn load(lab: &Caching, period: &Period<'_>) -> Finding {
     if lab.config.get(params::PATTERN) != Pattern::HotKey && period.sum(CACHE, waited) > 0 {
         if has_queue(period) {
             Finding::Queueing
-        } else if period.sum(Scope::Overall, |stats| stats.failed_with(Failure::Timeout)) > 0 {
+        } else if has_timeouts(period) {
             Finding::TimedOut
         } else {
             Finding::KeepsUp

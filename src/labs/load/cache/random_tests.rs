@@ -56,8 +56,12 @@ fn check_causes(sample: &Sample<'_, World>, traffic: &Traffic) {
     }
 
     let is_confirmed = match traffic.finding {
-        Finding::CacheDown => sample.scene.fault_of("cache/icon").is_some(),
-        Finding::DatabaseDown => sample.scene.fault_of("database").is_some(),
+        Finding::CacheDown { has_timeouts } => {
+            sample.scene.fault_of("cache/icon").is_some() && has_timeouts == (timeouts > 0)
+        }
+        Finding::DatabaseDown { has_timeouts } => {
+            sample.scene.fault_of("database").is_some() && has_timeouts == (timeouts > 0)
+        }
         Finding::LostWrites => sample.has_action("flush") || sample.has_action("crash"),
         Finding::NeverInvalidated | Finding::StaleRead => sample.world.params.has_writes(),
         Finding::StaleSet => traffic.waits > 0,

@@ -142,3 +142,15 @@ fn the_policy_table_says_that_it_ignores_the_runs_faults() {
     assert!(policies.hint.unwrap().contains("from other runs"));
     assert!(policies.hint.unwrap().contains("open the Cache view"));
 }
+
+#[test]
+fn a_crash_does_not_hide_the_timeouts_before_it() {
+    let callout = |settings: &str| {
+        let link = format!("scenario=cold-start;length=20s;{settings};at=end");
+        explanation_of(&link).callout.unwrap()
+    };
+
+    assert!(callout("skew=50%;do=15s:crash:n1").ends_with("timed out. Now the cache is down."));
+    assert!(callout("skew=50%;do=15s:crash:n2").ends_with("timed out. Now the database is down."));
+    assert!(callout("do=15s:crash:n2").starts_with("The database is down"));
+}
