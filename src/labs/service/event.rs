@@ -1,6 +1,6 @@
 //! The event log: one entry per reporting interval, plus faults and state changes.
 
-use hb_service_sim::{Change, Fault, Scope};
+use hb_service_sim::{Change, Fault, FaultKind, Scope};
 use hb_sim::{Importance, Micros};
 use serde::Serialize;
 
@@ -35,9 +35,10 @@ pub struct Totals {
 }
 
 impl Event {
-    pub(super) fn importance(&self) -> Importance {
+    pub(super) fn importance(&self, recordings: &[Recording]) -> Importance {
         match self {
             Self::Interval(_) => Importance::Routine,
+            Self::Fault(fault) if is_futile(fault, recordings) => Importance::Routine,
             Self::Fault(_) => Importance::Fault,
             Self::Change(_) => Importance::Milestone,
             Self::Halt(_) => Importance::Setback,
@@ -166,8 +167,14 @@ fn describe_fault(fault: &Fault, recordings: &[Recording]) -> String {
         None => format::instance("zone", fault.zone),
     };
 
-    if recordings.iter().all(|recording| recording.is_repeated_crash(fault)) {
-        return format!("{subject} would crash, but is already down");
+    match (fault.kind, is_futile(fault, recordings)) {
+        (FaultKind::Crash, true) => format!("{subject} would crash, but is already down"),
+        (FaultKind::Restart, true) => format!("{subject} would restart, but is already running"),
+        (kind, _) => format!("{subject} {}", kind.describe()),
     }
-    format!("{subject} {}", fault.kind.describe())
+}
+
+/// Returns whether a crash or a restart changed nothing in any design.
+pub(super) fn is_futile(fault: &Fault, recordings: &[Recording]) -> bool {
+    recordings.iter().all(|recording| recording.is_futile(fault))
 }

@@ -53,27 +53,29 @@ impl Recording {
         self.faults_at(at).into_iter().filter_map(describe).collect()
     }
 
-    /// Returns whether this fault crashes only instances that were already down.
-    pub(super) fn is_repeated_crash(&self, fault: &Fault) -> bool {
-        let (FaultKind::Crash, Some(component)) = (fault.kind, &fault.component) else {
+    /// Returns whether this is a crash or a restart that the simulator skipped, because its
+    /// instances were already in that state. A repeat within [`MAX_LOG_DELAY`] isn't detected.
+    pub(super) fn is_futile(&self, fault: &Fault) -> bool {
+        let (FaultKind::Crash | FaultKind::Restart, Some(component)) =
+            (fault.kind, &fault.component)
+        else {
             return false;
         };
 
-        let earlier = fault.at.minus(MAX_LOG_DELAY);
-        let was_down = |node: Node| {
-            let has_restarted = self.events_until(fault.at).iter().any(|event| {
+        let earliest = fault.at.minus(MAX_LOG_DELAY);
+        let was_applied = |node: Node| {
+            self.events_until(fault.at).iter().any(|event| {
                 event.node == node
-                    && event.at > earlier
-                    && matches!(event.change, Change::Fault(FaultKind::Restart))
-            });
-            self.active_faults(node, earlier).contains(&FaultKind::Crash) && !has_restarted
+                    && event.at >= earliest
+                    && event.change == Change::Fault(fault.kind)
+            })
         };
 
         let mut nodes = self
             .nodes(component)
             .filter(|node| fault.instance.is_none_or(|only| only == node.instance))
             .peekable();
-        fault.at >= MAX_LOG_DELAY && nodes.peek().is_some() && nodes.all(was_down)
+        nodes.peek().is_some() && !nodes.any(was_applied)
     }
 
     /// Returns whether the design has an instance that this fault would change.

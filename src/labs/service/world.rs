@@ -222,6 +222,7 @@ impl<L: ServiceLab> World for ServiceWorld<L> {
 
     fn describe(&self, event: &Event) -> String {
         if let Event::Fault(fault) = event
+            && !event::is_futile(fault, self.recordings())
             && let Some(sentence) = self.params.describe_fault(fault)
         {
             return sentence;
@@ -230,7 +231,7 @@ impl<L: ServiceLab> World for ServiceWorld<L> {
     }
 
     fn importance(&self, event: &Event) -> Importance {
-        event.importance()
+        event.importance(self.recordings())
     }
 
     fn explain(history: &History<Self>, at: Micros) -> Option<Explanation> {

@@ -182,6 +182,15 @@ impl Context {
         self.instance(from).health.partition == self.instance(to).health.partition
     }
 
+    /// Returns whether a crash or a restart would find an instance already in that state.
+    pub(super) fn is_futile(&self, kind: FaultKind, node: Node) -> bool {
+        match kind {
+            FaultKind::Crash => self.is_crashed(node),
+            FaultKind::Restart => !self.is_crashed(node),
+            _ => false,
+        }
+    }
+
     /// Applies the effects of a transition that are common to all kinds of components.
     pub(super) fn apply(&mut self, transition: &Transition, node: Node) {
         let Transition { at, kind, fault, .. } = *transition;
@@ -191,7 +200,7 @@ impl Context {
         let health = &mut pool.instances[node.instance].health;
         match kind {
             FaultKind::Crash => self.crash(node),
-            FaultKind::Restart if health.crashed => {
+            FaultKind::Restart => {
                 health.crashed = false;
                 health.restarted_at = Some(at);
             }
@@ -216,8 +225,7 @@ impl Context {
                     balancing.set_registered(at, node.instance, kind == FaultKind::Register);
                 }
             }
-            FaultKind::Restart
-            | FaultKind::Flush
+            FaultKind::Flush
             | FaultKind::Split
             | FaultKind::Move
             | FaultKind::Lag(_)

@@ -282,6 +282,10 @@ impl Simulation {
         let due = self.schedule.pending.partition_point(|next| next.at <= self.now());
         for transition in self.schedule.pending.drain(..due) {
             for &node in transition.nodes.iter() {
+                if self.cx.is_futile(transition.kind, node) {
+                    continue;
+                }
+
                 self.cx.apply(&transition, node);
                 for component in &mut self.components {
                     component.fault(&mut self.cx, node, transition.kind);

@@ -1,6 +1,7 @@
 //! What each mitigation and eviction policy does and doesn't fix.
 
 use hb_sim::Micros;
+use hb_sim::timeline::{self, MarkKind};
 
 use super::params::{Baseline, Policy};
 use super::{Caching, Metric};
@@ -153,4 +154,16 @@ fn a_crash_does_not_hide_the_timeouts_before_it() {
     assert!(callout("skew=50%;do=15s:crash:n1").ends_with("timed out. Now the cache is down."));
     assert!(callout("skew=50%;do=15s:crash:n2").ends_with("timed out. Now the database is down."));
     assert!(callout("do=15s:crash:n2").starts_with("The database is down"));
+}
+
+#[test]
+fn a_crash_or_a_restart_that_changes_nothing_is_not_marked() {
+    let link = "length=12s;do=2s:restart:n2,4s:crash:n2,6s:crash:n2,8s:restart:n2";
+    let history = simulate(link);
+    assert!(history.transcript().contains("Database would restart, but is already running"));
+
+    let mut marks = timeline::marks(&parse_run(link), &history);
+    marks.retain(|mark| mark.kind == MarkKind::Intervention);
+    let sentences = Vec::from_iter(marks.iter().map(|mark| mark.sentence.as_str()));
+    assert_eq!(sentences, ["Database crashes.", "Database restarts."]);
 }
