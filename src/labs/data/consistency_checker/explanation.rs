@@ -34,7 +34,8 @@ impl Outcome {
 /// Says why the model allows the history. A line break marks where a phone wraps it.
 fn why_allowed(world: &Checker, outcome: &Outcome) -> String {
     if world.model.is_session_guarantee() {
-        return "No read breaks this guarantee.".to_owned();
+        let verb = if world.has_tested(world.model) { "breaks" } else { "has tested" };
+        return format!("No read {verb} this guarantee.");
     }
 
     match (outcome.moved(world.operations()), outcome.client) {

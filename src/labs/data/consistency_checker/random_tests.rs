@@ -24,7 +24,10 @@ fn check(sample: &Sample<'_, Checker>) {
 fn check_picture(sample: &Sample<'_, Checker>, outcome: &Outcome) {
     let Sample { world, scene, .. } = sample;
     let is_allowed = world.satisfies(world.model);
-    assert_eq!(scene.text_of("verdict").unwrap().starts_with('✓'), is_allowed);
+    let is_tested = !world.model.is_session_guarantee() || world.has_tested(world.model);
+    let verdict = scene.text_of("verdict").unwrap();
+    assert_eq!(verdict.starts_with('✓'), is_allowed && is_tested);
+    assert_eq!(verdict.starts_with('✗'), !is_allowed);
     assert_eq!(outcome.impossible.is_empty(), is_allowed);
 
     let has_detour = |index| scene.text_of(&format!("operation/{index}/detour")).is_some();
@@ -61,4 +64,9 @@ fn is_linearizable(world: &Checker, object: usize) -> bool {
     let result =
         histories::check(&Register { initial: Some(0) }, &history, SearchLimits::default());
     matches!(result.verdict, Verdict::Linearizable(_))
+}
+
+#[test]
+fn an_untested_guarantee_gets_no_check_mark() {
+    check_link("scenario=reply-first;model=monotonic-writes");
 }

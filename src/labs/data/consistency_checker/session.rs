@@ -26,41 +26,56 @@ impl Anomaly {
     /// for a model that isn't a session guarantee.
     pub fn find(guarantee: Model, ops: &[Operation], subset: OpSet) -> Option<Self> {
         let ops: Vec<Operation> = subset.indices().map(|index| ops[index]).collect();
-        ops.iter().filter(|op| !op.is_write).find_map(|&read| {
-            session_before(&ops, read).find_map(|earlier| {
-                let writes = ops.iter().filter(|op| op.is_write && op.object == read.object);
-                writes
-                    .map(|&write| Self { guarantee, read, earlier, write })
-                    .find(|candidate| candidate.occurs_in(&ops))
-            })
-        })
+        Self::candidates(guarantee, &ops).find(|candidate| candidate.occurs_in(&ops))
     }
 
-    /// Returns whether this combination of operations violates the guarantee.
-    fn occurs_in(&self, ops: &[Operation]) -> bool {
-        let Self { guarantee, read, earlier, write } = *self;
+    /// Returns whether the guarantee constrains any read in `subset`, so that another result could
+    /// have violated it.
+    pub fn constrains_a_read(guarantee: Model, ops: &[Operation], subset: OpSet) -> bool {
+        let ops: Vec<Operation> = subset.indices().map(|index| ops[index]).collect();
+        Self::candidates(guarantee, &ops).next().is_some()
+    }
 
-        // Whether `earlier` saw another client's write that depends on `write`, and `read` then
-        // shows that `write` is absent or was applied second.
-        let breaks_dependency = |depends: &dyn Fn(Operation) -> bool| {
-            let seen = ops.iter().find(|op| op.is_read_by(&earlier) && op.client != read.client);
-            seen.is_some_and(|seen| {
-                let was_applied_second = seen.object == write.object && write.is_read_by(&read);
-                depends(*seen) && (self.misses_write(ops) || was_applied_second)
+    /// Iterates over each read, with each write that the guarantee obliges it to reflect.
+    fn candidates(guarantee: Model, ops: &[Operation]) -> impl Iterator<Item = Self> {
+        let reads = ops.iter().filter(|op| !op.is_write);
+        let combinations = reads.flat_map(move |&read| {
+            session_before(ops, read).flat_map(move |earlier| {
+                let writes = ops.iter().filter(move |op| op.is_write && op.object == read.object);
+                writes.map(move |&write| Self { guarantee, read, earlier, write })
             })
-        };
+        });
+        combinations.filter(|combination| combination.must_reflect_write(ops))
+    }
 
+    fn must_reflect_write(&self, ops: &[Operation]) -> bool {
+        let Self { guarantee, earlier, write, .. } = *self;
         match guarantee {
-            Model::ReadYourWrites => earlier == write && self.misses_write(ops),
-            Model::MonotonicReads => write.is_read_by(&earlier) && self.misses_write(ops),
+            Model::ReadYourWrites => earlier == write,
+            Model::MonotonicReads => write.is_read_by(&earlier),
             Model::MonotonicWrites => {
-                breaks_dependency(&|seen| write.precedes_in_program_order(&seen))
+                self.seen_write(ops).is_some_and(|seen| write.precedes_in_program_order(&seen))
             }
-            Model::WritesFollowReads => {
-                breaks_dependency(&|seen| session_before(ops, seen).any(|op| write.is_read_by(&op)))
-            }
+            Model::WritesFollowReads => self
+                .seen_write(ops)
+                .is_some_and(|seen| session_before(ops, seen).any(|op| write.is_read_by(&op))),
             Model::Linearizable | Model::Sequential | Model::Causal | Model::Pram => false,
         }
+    }
+
+    /// Returns the write that the earlier operation read, if another client made it.
+    fn seen_write(&self, ops: &[Operation]) -> Option<Operation> {
+        ops.iter().copied().find(|op| op.is_read_by(&self.earlier) && op.client != self.read.client)
+    }
+
+    /// Returns whether a candidate's read shows that its write is absent or was applied too late.
+    fn occurs_in(&self, ops: &[Operation]) -> bool {
+        let Self { guarantee, read, write, .. } = *self;
+        let orders_writes = matches!(guarantee, Model::MonotonicWrites | Model::WritesFollowReads);
+        let was_applied_second = write.is_read_by(&read)
+            && self.seen_write(ops).is_some_and(|seen| seen.object == write.object);
+
+        self.misses_write(ops) || (orders_writes && was_applied_second)
     }
 
     /// Returns whether the read's value is provably older than the write: it's the initial value,

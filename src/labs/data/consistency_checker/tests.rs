@@ -8,7 +8,7 @@ use super::conflict::Conflict;
 use super::edit::Edit;
 use super::import::{self, Report, Request, Verdict};
 use super::operation::{MAX_OPERATIONS, count_changes, delay_reads, encode, parse};
-use super::{Checker, LAB, Model, OpSet, invariants};
+use super::{Checker, LAB, Model, OpSet};
 use hb_sim::{InvariantStatus, Run};
 
 hb_test_support::lab_helpers!(Checker);
@@ -22,12 +22,48 @@ fn the_headline_and_the_callout_blame_the_same_read() {
 
 #[test]
 fn each_invariant_depends_on_a_read() {
-    for id in invariants::IDS {
+    for id in ["linearizable", "sequential", "causal", "pram", "session"] {
         let status = |read| invariant_status(&format!("input=a:wx1:0-10{read}"), id);
         assert_eq!(status(""), InvariantStatus::NotTested);
         assert_eq!(status(",a:rx1:20-30"), InvariantStatus::Holds);
         assert_eq!(status(",a:rx0:20-30"), InvariantStatus::Violated);
     }
+}
+
+#[test]
+fn a_weak_model_lists_only_its_own_session_guarantees() {
+    let listed = |model: &str| {
+        let history = simulate(&format!("scenario=reply-first;model={model}"));
+        let verdicts = history.verdicts().iter().filter(|verdict| verdict.applies);
+        Vec::from_iter(verdicts.map(|verdict| verdict.id))
+    };
+
+    assert_eq!(listed("monotonic-writes"), ["monotonic-writes"]);
+    assert_eq!(listed("pram"), ["pram", "read-your-writes", "monotonic-reads", "monotonic-writes"]);
+    assert_eq!(listed("causal"), ["causal", "pram", "session"]);
+}
+
+#[test]
+fn a_session_guarantee_holds_only_if_a_read_could_have_broken_it() {
+    for (guarantee, earlier) in [
+        ("read-your-writes", "c:wx1:0-10"),
+        ("monotonic-reads", "a:wx1:0-10,c:rx1:20-30"),
+        ("monotonic-writes", "a:wx1:0-10,a:wy1:20-30,c:ry1:40-50"),
+        ("writes-follow-reads", "a:wx1:0-10,b:rx1:12-18,b:wy1:20-30,c:ry1:40-50"),
+    ] {
+        let status = |read| {
+            invariant_status(&format!("model={guarantee};input={earlier},{read}:60-70"), guarantee)
+        };
+        assert_eq!(status("c:ry0"), InvariantStatus::NotTested, "{guarantee}");
+        assert_eq!(status("c:rx1"), InvariantStatus::Holds, "{guarantee}");
+        assert_eq!(status("c:rx0"), InvariantStatus::Violated, "{guarantee}");
+    }
+}
+
+#[test]
+fn the_callout_says_when_a_session_guarantee_is_untested() {
+    let explanation = explanation_of("scenario=reply-first;model=monotonic-writes;at=end");
+    assert_eq!(explanation.callout.unwrap(), "No read has tested this guarantee.");
 }
 
 #[test]

@@ -31,6 +31,7 @@ const TIMELINE_LEGEND: &[&str] = &[
     "A dashed bar is not part of the order or cycle shown.",
     "Arrows form a cycle, which means no valid order exists.",
     "PRAM (pipelined RAM) preserves only each writer’s program order.",
+    "A verdict of “–” means that no read has tested that model or guarantee.",
     "A session guarantee fails when a read shows its anomaly. Each client is one session.",
 ];
 

@@ -11,6 +11,7 @@ use super::explanation::verdict;
 use super::operation::{self, OpSet, Operation};
 use super::order::Model;
 use super::outcome::Outcome;
+use super::session::Anomaly;
 use super::{Metric, facts, invariants, params};
 use hb_sim::{
     Config, EventClass, Explanation, Fact, History, Importance, Lab, MS, Micros, Property, Queue,
@@ -53,6 +54,16 @@ impl Checker {
     /// writes that have been read.
     pub fn checked_operations(&self) -> OpSet {
         self.returned.with_sources(&self.operations)
+    }
+
+    /// Returns whether a read has returned that could have violated `model`. For the models that
+    /// are defined by an order, any read counts.
+    pub fn has_tested(&self, model: Model) -> bool {
+        if model.is_session_guarantee() {
+            Anomaly::constrains_a_read(model, &self.operations, self.checked_operations())
+        } else {
+            self.returned.indices().any(|index| !self.operations[index].is_write)
+        }
     }
 
     /// Returns whether `model` allows the history so far.

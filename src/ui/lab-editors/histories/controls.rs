@@ -100,9 +100,17 @@ pub fn Verdicts(editor: Editor) -> impl IntoView {
     };
 
     let button = move |model: Model| {
-        let choose = move |yes: &'static str, no: &'static str| {
+        let choose = move |held: &'static str, violated: &'static str, untested: &'static str| {
             move || {
-                if snapshot.with(|snapshot| snapshot.world.satisfies(model)) { yes } else { no }
+                snapshot.with(|snapshot| {
+                    if !snapshot.world.satisfies(model) {
+                        violated
+                    } else if snapshot.world.has_tested(model) {
+                        held
+                    } else {
+                        untested
+                    }
+                })
             }
         };
         let select = move |_| {
@@ -115,13 +123,13 @@ pub fn Verdicts(editor: Editor) -> impl IntoView {
             <button
                 type="button"
                 data-model=model.name()
-                data-state=choose("held", "violated")
+                data-state=choose("held", "violated", "untested")
                 aria-pressed=is_selected
                 on:click=select
             >
-                <span aria-hidden="true">{choose("✓", "✗")}</span>
+                <span aria-hidden="true">{choose("✓", "✗", "–")}</span>
                 {model.name()}
-                <span class="visually-hidden">{choose(": yes", ": no")}</span>
+                <span class="visually-hidden">{choose(": yes", ": no", ": not tested")}</span>
             </button>
         }
     };

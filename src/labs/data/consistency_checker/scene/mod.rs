@@ -148,7 +148,13 @@ impl Painter<'_> {
     fn verdict(&mut self, reason: &str) {
         let canvas = self.layout.canvas;
         let start = self.layout.heading();
-        let tone = if self.outcome.impossible.is_empty() { Tone::Green } else { Tone::Red };
+        let tone = if !self.outcome.impossible.is_empty() {
+            Tone::Red
+        } else if wording::is_untested(self.world) {
+            Tone::Gray
+        } else {
+            Tone::Green
+        };
         let verdict = Pill::new(wording::verdict(self.world, canvas), start, tone);
         self.scene.add("verdict", verdict.align(Align::Start));
 

@@ -40,11 +40,17 @@ pub(super) fn verdict(world: &Checker, canvas: Canvas) -> String {
     }
 
     match (world.satisfies(world.model), world.model.is_session_guarantee()) {
+        (true, true) if is_untested(world) => format!("Not tested: {name}"),
         (true, true) => format!("✓ Satisfies {name}{qualifier}"),
         (true, false) => format!("✓ {}{qualifier}", capitalize(name)),
         (false, true) => format!("✗ Violates {name}"),
         (false, false) => format!("✗ Not {name}"),
     }
+}
+
+/// Returns whether the model is a session guarantee that no read has put to the test.
+pub(super) fn is_untested(world: &Checker) -> bool {
+    world.model.is_session_guarantee() && !world.has_tested(world.model)
 }
 
 /// Returns the scene's text equivalent at `now`, in milliseconds.
