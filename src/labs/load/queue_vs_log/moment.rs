@@ -126,10 +126,11 @@ impl<'a> System<'a> {
         })
     }
 
-    /// Returns when the messages were replayed, if they have been.
+    /// Returns when the messages were replayed, unless the workers hadn't finished any by then.
     pub fn replayed_at(&self) -> Option<Micros> {
         let mut events = self.recording.events_until(self.at).iter();
-        events.rfind(|event| event.change == Change::Fault(FaultKind::Replay)).map(|event| event.at)
+        let replay = events.rfind(|event| event.change == Change::Fault(FaultKind::Replay))?;
+        self.receipts.iter().any(|receipt| receipt.at < replay.at).then_some(replay.at)
     }
 
     /// Returns whether a worker has been slowed down.

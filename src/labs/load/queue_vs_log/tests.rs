@@ -111,3 +111,14 @@ fn a_worker_that_is_down_does_not_crash_again() {
     assert_eq!(log.matches("Worker B crashes").count(), 1, "{log}");
     assert!(log.contains("Worker B would crash, but is already down"), "{log}");
 }
+
+#[test]
+fn a_replay_is_named_only_if_it_had_something_to_rewind() {
+    let callout = |replay: &str| {
+        let link = format!("scenario=assignors;crash=2s;replay={replay};at=50s");
+        explanation_of(&link).callout.unwrap()
+    };
+
+    assert_eq!(callout("5s"), "At 45 s, a rebalance moved 4 partitions.");
+    assert_eq!(callout("30s"), "A replay at 30 s rewound the offsets.");
+}
