@@ -30,7 +30,12 @@ impl Outcome {
 
         match finding {
             Finding::HeavyLoad => format!("Asking again adds {extra} to the server’s load."),
-            Finding::PagesFail => "Giving up on one call fails its whole page.".to_owned(),
+            Finding::PagesFail { has_given_up: true } => {
+                "Giving up on one call fails its whole page.".to_owned()
+            }
+            Finding::PagesFail { has_given_up: false } => {
+                "This call succeeds, but others fail their pages.".to_owned()
+            }
             Finding::GaveUp => "The server replied. The client gave up too soon.".to_owned(),
             Finding::HedgeWon => format!("The hedge wins, for {extra} more requests."),
             Finding::RetryWon(latency) => {

@@ -23,10 +23,13 @@ pub(super) struct Outcome {
 /// The worst consequence of the client's settings, or else how the slow call ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Finding {
+    /// Pages of several calls often fail with a false timeout.
+    PagesFail {
+        /// Whether the slow call is one of those that failed.
+        has_given_up: bool,
+    },
     /// Retries and hedges have added many requests.
     HeavyLoad,
-    /// Pages of several calls often fail with a false timeout.
-    PagesFail,
     GaveUp,
     HedgeWon,
     /// A retry with this latency succeeded.
@@ -51,11 +54,11 @@ impl Outcome {
 
 impl Finding {
     fn of(stats: &Stats, call: &SlowCall) -> Self {
+        if stats.calls > stats.pages && !stats.false_timeouts_are_rare() {
+            return Self::PagesFail { has_given_up: !call.succeeds() };
+        }
         if stats.extra_requests * HEAVY_LOAD_CALLS > stats.calls {
             return Self::HeavyLoad;
-        }
-        if stats.calls > stats.pages && !stats.false_timeouts_are_rare() {
-            return Self::PagesFail;
         }
 
         let Some(winner) = call.winner() else { return Self::GaveUp };

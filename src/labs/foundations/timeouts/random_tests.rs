@@ -35,7 +35,11 @@ fn check_causes(sample: &Sample<'_, Timeouts>) {
 
     let is_true = match finding {
         Finding::HeavyLoad => total(sample, |event| event.extra) * 10 > stats.calls,
-        Finding::PagesFail => params.fan_out > 1 && total(sample, |event| event.failed) > 0,
+        Finding::PagesFail { has_given_up } => {
+            params.fan_out > 1
+                && total(sample, |event| event.failed) > 0
+                && has_given_up == call.winner().is_none()
+        }
         Finding::GaveUp => !call.succeeds() && first > params.timeout,
         Finding::HedgeWon => call.succeeds() && first > params.hedge_delay.unwrap(),
         Finding::RetryWon(latency) => latency <= params.timeout && first > params.timeout,

@@ -3,11 +3,13 @@
 use super::calls::{Call, simulate_run};
 use super::latency::NEVER;
 use super::stats::format_percent;
-use super::{LAB, Params, Stats};
-use hb_sim::{Micros, Random, Run, link};
+use super::{LAB, Params, Stats, Timeouts};
+use hb_sim::{Micros, Random, Run};
+
+hb_test_support::lab_helpers!(Timeouts);
 
 fn params(run: &str) -> Params {
-    Params::from_config(&link::decode_strict(&LAB, run).unwrap().config)
+    Params::from_config(&parse_run(run).config)
 }
 
 fn final_stats(run: &str) -> Stats {
@@ -81,4 +83,11 @@ fn counts_every_page_once() {
         assert_eq!(stats.calls, stats.pages * params.fan_out, "{params:?}");
         assert!(stats.false_timeouts <= stats.observed.unanswered, "{params:?}");
     }
+}
+
+#[test]
+fn failed_pages_matter_more_than_extra_load() {
+    let callout = |link| explanation_of(link).callout.unwrap();
+    assert!(callout("scenario=fan-out;hedge=20ms;at=end").contains("others fail their pages"));
+    assert!(callout("scenario=fan-out;hedge=10ms;timeout=300ms;at=end").contains("Asking again"));
 }
