@@ -85,10 +85,19 @@ impl Outcome {
             Situation::Circulating => {
                 status.with_callout("Each node forwards only IDs higher than its own.")
             }
+            Situation::LateVotes(candidate) => status.with_callout(format!(
+                "{}’s lease ran out before its votes came.",
+                name(candidate)
+            )),
             Situation::Campaigning => {
                 Explanation::new(format!("{summary} An election is in progress."))
                     .with_callout("A candidate is trying to become leader.")
             }
+            Situation::Refused { candidate, voter } => status.with_callout(format!(
+                "Bound by a lease, {} refused {}.",
+                name(voter),
+                name(candidate)
+            )),
             Situation::Vacant => status.with_callout("No leader is running to take writes."),
         }
     }

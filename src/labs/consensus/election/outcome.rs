@@ -1,12 +1,15 @@
 //! Who leads at one moment, and the recorded reason.
 
+use std::collections::BTreeMap;
+
 use hb_sim::protocol::{Cluster, DropReason, EventKind, NodeId, Status};
 use hb_sim::{History, Micros};
 
 use super::bully::{BullyNote, BullyStep};
 use super::cost::count_messages;
 use super::invariants::{ONE_ACTIVE_LEADER, ONE_SELF_DECLARED_LEADER, stalled_node};
-use super::majority::VoteNote;
+use super::lease::LeaseNote;
+use super::majority::{VoteNote, node_bit};
 use super::moment::Moment;
 use super::narration::{ElectionReason, Note};
 use super::protocol::{Message, Role};
@@ -57,8 +60,12 @@ pub enum Situation {
     Restarting,
     /// IDs are going around the ring.
     Circulating,
+    /// Enough nodes voted for this candidate, but its lease ran out before their votes arrived.
+    LateVotes(NodeId),
     /// A candidate is waiting for responses.
     Campaigning,
+    /// The latest election ended when this voter refused, because it had granted a lease.
+    Refused { candidate: NodeId, voter: NodeId },
     /// Nobody leads, or is trying to.
     Vacant,
 }
@@ -161,6 +168,14 @@ fn situation(history: &History<Cluster<Election>>, moment: &Moment) -> Situation
         _ => false,
     });
 
+    let is_winnable = !lacks_quorum(moment);
+    if moment.active.is_empty()
+        && is_winnable
+        && let Some(candidate) = late_winner(history, moment)
+    {
+        return Situation::LateVotes(candidate);
+    }
+
     match (moment.active.first(), silent) {
         (Some(_), Some((_, leader))) if !moment.has_changed_leader => Situation::Silence(leader),
         (Some(&leader), _) => match mandate(history, moment, leader) {
@@ -180,7 +195,7 @@ fn situation(history: &History<Cluster<Election>>, moment: &Moment) -> Situation
             }
             reason => left_waiting(history, moment).unwrap_or(Situation::Leads(leader, reason)),
         },
-        _ if lacks_quorum(moment) => Situation::Unwinnable,
+        _ if !is_winnable => Situation::Unwinnable,
         _ if stalled_node(world).is_some() => Situation::Stalled,
         _ if has_token && !world.has_faults() && is_restarting(history, moment.at) => {
             Situation::Restarting
@@ -188,7 +203,7 @@ fn situation(history: &History<Cluster<Election>>, moment: &Moment) -> Situation
         _ if has_token => Situation::Circulating,
         _ if has_candidate => Situation::Campaigning,
         (None, Some((_, leader))) => Situation::Silence(leader),
-        (None, None) => Situation::Vacant,
+        (None, None) => last_refusal(history, moment.at).unwrap_or(Situation::Vacant),
     }
 }
 
@@ -203,6 +218,61 @@ fn left_waiting(history: &History<Cluster<Election>>, moment: &Moment) -> Option
 
     let skipped_by = skip.filter(|_| is_bypassed).map(|event| event.node);
     Some(Situation::LeftWaiting { node, skipped_by })
+}
+
+/// One node's latest attempt to win a vote.
+struct Candidacy {
+    epoch: u32,
+    /// The nodes whose votes have arrived, in time or not, as a bitset.
+    voters: u64,
+    has_expired: bool,
+}
+
+/// Finds the latest candidate, since leadership last changed, that got enough votes only after its
+/// lease had expired.
+fn late_winner(history: &History<Cluster<Election>>, moment: &Moment) -> Option<NodeId> {
+    let mut candidacies: BTreeMap<NodeId, Candidacy> = BTreeMap::new();
+    let mut winner = None;
+
+    for event in history.events_until(moment.at) {
+        let Some(note) = event.note else { continue };
+        if note.is_leadership_change() {
+            winner = None;
+        }
+        if let Note::Vote(VoteNote::BecameCandidate(_, epoch)) = note {
+            let voters = node_bit(event.node);
+            candidacies.insert(event.node, Candidacy { epoch, voters, has_expired: false });
+        }
+
+        let Some(candidacy) = candidacies.get_mut(&event.node) else { continue };
+        candidacy.has_expired |= note == Note::Lease(LeaseNote::VotesExpired);
+        if let EventKind::Received(envelope) = &event.kind
+            && let Message::Vote(epoch, _) = envelope.message
+            && epoch == candidacy.epoch
+        {
+            candidacy.voters |= node_bit(envelope.from);
+            if candidacy.has_expired && moment.protocol().is_quorum(candidacy.voters) {
+                winner = Some(event.node);
+            }
+        }
+    }
+    winner
+}
+
+/// Finds a refusal because of a lease, if no election has started or been won since.
+fn last_refusal(history: &History<Cluster<Election>>, at: Micros) -> Option<Situation> {
+    let starts_over = |note: Note| {
+        note.is_leadership_change() || matches!(note, Note::Vote(VoteNote::BecameCandidate(..)))
+    };
+
+    let mut latest =
+        history.events_until(at).rev().take_while(|event| !event.note.is_some_and(starts_over));
+    latest.find_map(|event| match event.note? {
+        Note::Lease(LeaseNote::BackedOff(voter)) => {
+            Some(Situation::Refused { candidate: event.node, voter })
+        }
+        _ => None,
+    })
 }
 
 /// Returns whether, since the ring last elected a leader, a waiting node timed out and a token was

@@ -83,6 +83,13 @@ fn check_causes(sample: &ElectionSample<'_>) {
         Situation::Restarting => history
             .events_until(at)
             .any(|event| matches!(event.note, Some(Note::Ring(RingNote::Outdated(..))))),
+        Situation::LateVotes(candidate) => {
+            outcome.active.is_empty()
+                && notes_of(candidate).any(|note| note == Note::Lease(LeaseNote::VotesExpired))
+        }
+        Situation::Refused { voter, .. } => {
+            notes_of(voter).any(|note| matches!(note, Note::Lease(LeaseNote::VoteDenied(_))))
+        }
         Situation::Unwinnable
         | Situation::Circulating
         | Situation::Campaigning

@@ -2,6 +2,7 @@
 //! rules disabled.
 
 use super::cost::{self, MessageCounts};
+use super::outcome::{Outcome, Situation};
 use super::protocol::Role;
 use super::timeline::{IntervalKind, accepted_writes, intervals};
 use super::{Election, LAB, traffic};
@@ -485,4 +486,32 @@ fn a_slow_clock_is_not_blamed_for_a_lease_that_was_renewed() {
                 do=0ms:partition:n1.n2,6s:crash:n2;at=end";
     let callout = explanation_of(link).callout.unwrap();
     assert_eq!(callout, "Node 1 gave up its lease late, after Node 4 won.");
+}
+
+#[test]
+fn a_lease_that_is_shorter_than_an_election_is_named() {
+    let callout = |link| explanation_of(link).callout.unwrap();
+    assert!(callout("scenario=slow-clock;leader-timeout=20ms;at=end").contains("before its votes"));
+
+    // Two votes wouldn't have been enough, however soon they came.
+    let minority = "scenario=slow-clock;leader-timeout=20ms;do=0ms:partition:n1.n2,0ms:crash:n5;\
+                    at=end";
+    assert_eq!(callout(minority), "No candidate can get 3 votes.");
+}
+
+#[test]
+fn a_vacancy_names_the_lease_that_ended_the_last_election() {
+    let link = "scenario=slow-clock;durable-votes=off;\
+                do=0ms:partition:n1.n2,2000001us:partition:n4,3036778us:heal;at=end";
+    let callout = explanation_of(link).callout.unwrap();
+    assert_eq!(callout, "Bound by a lease, Node 3 refused Node 5.");
+}
+
+#[test]
+fn late_votes_are_not_blamed_on_the_side_that_has_too_few() {
+    let history = simulate("scenario=slow-clock;leader-timeout=20ms;duplicates=50%");
+    for entry in history.entries() {
+        let situation = Outcome::at(&history, entry.at).situation;
+        assert!(!matches!(situation, Situation::LateVotes(1 | 2)), "at {}", entry.at);
+    }
 }
