@@ -81,6 +81,9 @@ impl Comparison {
             (Some(Cause::WaitCutShort), _) => {
                 format!("A clock jump ended {rival}’s wait too soon.")
             }
+            (Some(Cause::Synchronized), _) => {
+                format!("NTP cut the skew, so {new_price} wins this time.")
+            }
             (Some(Cause::SmallSkew), _) => {
                 format!("{new_price} wins, but more skew would lose it.")
             }

@@ -60,6 +60,8 @@ pub(super) enum Cause {
     WaitedOut,
     /// The earlier write's clock jumped ahead, so its wait ended before its timestamp had passed.
     WaitCutShort,
+    /// Without the steps that NTP had made, the later write's timestamp would have been lower.
+    Synchronized,
     /// The earlier write's clock was ahead, but by less than the time between the writes.
     SmallSkew,
 }
@@ -85,7 +87,7 @@ impl Outcome {
         let Some(earlier) = earlier else { return Self::OnlyWrite(later.operation.value()) };
 
         let (verdict, cause) = if later.key() > earlier.key() {
-            (Verdict::Wins, cause_of_win(earlier, later))
+            (Verdict::Wins, cause_of_win(history, earlier, later))
         } else if earlier.precedes(later) {
             (Verdict::Lost, cause_of_loss(history, earlier, later))
         } else {
@@ -108,12 +110,17 @@ impl Outcome {
     }
 }
 
-fn cause_of_win(earlier: &LogEntry, later: &LogEntry) -> Option<Cause> {
+fn cause_of_win(
+    history: &History<ClockSkew>,
+    earlier: &LogEntry,
+    later: &LogEntry,
+) -> Option<Cause> {
     match earlier.timestamp {
         Timestamp::Lamport(_) => earlier.causes(later).then_some(Cause::Raised),
         Timestamp::Hybrid(seen) if earlier.causes(later) => {
             (later.timestamps.wall <= seen.l).then_some(Cause::Raised)
         }
+        Timestamp::Wall(_) if is_saved_by_ntp(history, earlier, later) => Some(Cause::Synchronized),
         Timestamp::Wall(_) | Timestamp::Hybrid(_) => {
             let is_ahead = earlier.clock_error() - later.clock_error() >= NEGLIGIBLE_ERROR;
             (is_ahead && earlier.machine != later.machine).then_some(Cause::SmallSkew)
@@ -130,6 +137,24 @@ fn cause_of_win(earlier: &LogEntry, later: &LogEntry) -> Option<Cause> {
             }
         }
     }
+}
+
+/// Returns whether NTP's steps before the two writes account for the later timestamp's whole lead.
+fn is_saved_by_ntp(history: &History<ClockSkew>, earlier: &LogEntry, later: &LogEntry) -> bool {
+    let correction = |write: &LogEntry| -> i64 {
+        let steps = history.events_until(write.started_at).filter_map(ntp_step);
+        steps.filter(|(machine, _)| *machine == write.machine).map(|(_, step)| step).sum()
+    };
+
+    let lead = later.timestamp.offset_from(&earlier.timestamp);
+    earlier.machine != later.machine && correction(later) - correction(earlier) > lead
+}
+
+/// Returns the machine whose clock NTP stepped in this event, and the step in microseconds.
+fn ntp_step(event: &Event) -> Option<(u8, i64)> {
+    let Event::NtpResponded(response) = event else { return None };
+    let is_step = response.correction == Correction::Step;
+    is_step.then(|| (response.machine, response.exchange.offset()))
 }
 
 fn cause_of_loss(
@@ -178,10 +203,7 @@ fn net_step(history: &History<ClockSkew>, write: &LogEntry, until: Micros) -> i6
     let entries = history.entries_until(until).iter().skip(history.count_until(write.started_at));
     let steps = entries.filter_map(|entry| match &entry.event {
         Event::Jumped { machine, by, .. } => Some((*machine, *by)),
-        Event::NtpResponded(response) if response.correction == Correction::Step => {
-            Some((response.machine, response.exchange.offset()))
-        }
-        _ => None,
+        event => ntp_step(event),
     });
     steps.filter(|(machine, _)| *machine == write.machine).map(|(_, step)| step).sum()
 }
@@ -201,6 +223,16 @@ mod tests {
             assert_eq!(Outcome::at(&history, history.end()).verdict(), Some(expected));
             assert_eq!(violations(&link).is_empty(), expected == Verdict::Wins);
         }
+    }
+
+    #[test]
+    fn ntp_gets_credit_only_for_a_write_that_it_saved() {
+        let callout = |offset: &str| {
+            let link = format!("scenario=fast-clock;sync=20ms;offset={offset};at=end");
+            explanation_of(&link).callout.unwrap()
+        };
+        assert_eq!(callout("50ms"), "NTP cut the skew, so $25 wins this time.");
+        assert!(!callout("30ms").contains("NTP"));
     }
 
     #[test]

@@ -65,6 +65,7 @@ fn check_causes(sample: &Sample<'_, ClockSkew>, comparison: &Comparison) {
         Cause::WaitedOut => events.any(
             |event| matches!(event, Event::CommitWaitStarted(entry) if entry.id == earlier.id),
         ),
+        Cause::Synchronized => events.any(|event| matches!(event, Event::NtpResponded(_))),
         Cause::SmallSkew => {
             let real_gap = later.started_at.minus(earlier.started_at).signed();
             later.timestamps.wall.since(earlier.timestamps.wall) < real_gap
