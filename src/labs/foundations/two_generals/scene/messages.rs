@@ -30,7 +30,7 @@ pub(super) fn draw(scene: &mut Scene, layout: Layout, moment: &Moment) {
             Row::Message(dispatch) => {
                 let text = match first_lost_round(moment, dispatch) {
                     Some(first) => format!("Rounds {first} to {}", dispatch.number()),
-                    None => wording::message(dispatch.message, dispatch.messengers.len()),
+                    None => wording::message(dispatch, rows.len() > 1),
                 };
                 message(scene, layout, dispatch, text, lane, rows.len());
             }

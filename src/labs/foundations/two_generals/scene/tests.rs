@@ -115,3 +115,10 @@ fn a_capture_names_every_round_lost_since_the_last_delivery() {
     assert_eq!(scene.text_of("message/4/1").unwrap(), "Rounds 2 to 4");
     assert_eq!(scene.text_of("message/4/2").unwrap(), "Rounds 3 to 4");
 }
+
+#[test]
+fn a_lane_counts_the_lost_copies_that_it_does_not_draw() {
+    let link = "scenario=all-arrive;lost=10;do=1us:duplicate:m1";
+    assert_eq!(final_scene(link).text_of("message/1/1").unwrap(), "Attack at dawn (1 of 2 lost)");
+    assert_scene_fits(&parse_run(link), draw);
+}

@@ -3,18 +3,27 @@
 use hb_diagram::scene::Canvas;
 use hb_sim::protocol::{NodeId, Transit};
 
-use crate::two_generals::moment::{Moment, Stance};
+use crate::two_generals::moment::{Dispatch, Moment, Stance};
 use crate::two_generals::narration::describe_knowledge;
 use crate::two_generals::protocol::{General, Generals, Message};
 
-/// Returns what a message says, and how many copies of it were sent.
-pub(super) fn message(message: Message, copies: usize) -> String {
-    match (message, copies) {
+/// Returns what a message says, and how many copies of it were sent. If they share a lane, which
+/// shows only the one that did best, it says how many were lost.
+pub(super) fn message(dispatch: &Dispatch, shares_lane: bool) -> String {
+    let sent = dispatch.messengers.len();
+    let lost = dispatch.messengers.iter().filter(|copy| copy.transit == Transit::Lost).count();
+    let copies = if shares_lane && (1..sent).contains(&lost) {
+        format!("{lost} of {sent} lost")
+    } else {
+        format!("{sent} copies")
+    };
+
+    match (dispatch.message, sent) {
         (Message::Chain(1), ..=1) => "1. Attack at dawn".to_owned(),
         (Message::Chain(2), ..=1) => "2. Got your order".to_owned(),
         (Message::Chain(number), ..=1) => format!("{number}. Got your reply"),
-        (Message::Chain(1), _) => format!("Attack at dawn ({copies} copies)"),
-        (Message::Chain(number), _) => format!("{number}. Got it ({copies} copies)"),
+        (Message::Chain(1), _) => format!("Attack at dawn ({copies})"),
+        (Message::Chain(number), _) => format!("{number}. Got it ({copies})"),
         (Message::Level(round, level, _), _) => format!("Round {round}: level {level}"),
     }
 }
