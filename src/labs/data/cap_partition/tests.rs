@@ -132,3 +132,20 @@ fn a_sync_without_a_partition_mentions_none() {
 
     assert!(!sync.contains("partition"), "{sync}");
 }
+
+#[test]
+fn a_partition_does_not_hide_a_timeout_that_is_too_short() {
+    let callout = |timeout: &str| {
+        let link = format!("scenario=consistent;timeout={timeout};at=end");
+        explanation_of(&link).callout.unwrap()
+    };
+    assert_eq!(callout("50ms"), "North timed out before replies could arrive.");
+    assert_eq!(callout("100ms"), "East couldn’t reach a majority, so it refused.");
+}
+
+#[test]
+fn the_readers_latest_error_outranks_an_earlier_timeout() {
+    let link = "scenario=in-doubt;timeout=60ms;rtt=200ms;\
+                do=1ms:read:n1,500ms:isolate:n3,510ms:read:n3;at=end";
+    assert!(explanation_of(link).callout.unwrap().starts_with("East couldn’t reach"));
+}
