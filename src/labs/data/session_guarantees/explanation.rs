@@ -11,6 +11,12 @@ impl Outcome {
     /// Words the outcome.
     pub fn explain(&self) -> Explanation {
         let headline = match self.cause {
+            Some(cause) if self.violated.len() > 1 => format!(
+                "{} {} That broke {}.",
+                self.summary(),
+                describe_cause(cause),
+                broken_guarantee(cause)
+            ),
             Some(cause) => format!("{} {}", self.summary(), describe_cause(cause)),
             None => self.summary(),
         };
@@ -46,6 +52,15 @@ impl Outcome {
             }
             _ => format!("Violated: {}.", join_names(&self.violated)),
         }
+    }
+}
+
+const fn broken_guarantee(cause: Cause) -> &'static str {
+    match cause {
+        Cause::NewSession | Cause::WindowExpired | Cause::NewSessionAfterWindow => {
+            "read your writes"
+        }
+        Cause::Moved { .. } => "monotonic reads",
     }
 }
 

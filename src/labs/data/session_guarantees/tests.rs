@@ -104,3 +104,9 @@ fn a_second_device_shares_the_blame_after_the_window() {
     assert!(headline("50ms").contains("other device"));
     assert!(headline("50ms").contains("window had ended"));
 }
+
+#[test]
+fn one_cause_is_not_given_for_two_violations() {
+    let headline = explanation_of("scenario=unpinned;read-from=r1;at=end").headline;
+    assert!(headline.ends_with("That broke monotonic reads."), "{headline}");
+}
