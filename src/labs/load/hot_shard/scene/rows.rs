@@ -53,7 +53,8 @@ pub(super) fn draw(
     painter.users();
     painter.cache();
     painter.capacity();
-    painter.bands(&shown);
+    let group = busiest(rest.iter().copied()).filter(|shard| shard.load > 0.0);
+    painter.bands(&Vec::from_iter(shown.iter().copied().chain(group)));
     for (row, shard) in shown.iter().enumerate() {
         painter.shard(row, shard);
     }
@@ -172,7 +173,7 @@ impl Painter<'_> {
         self.scene.add("capacity/name", Label::note(text, ends[0].offset(0.0, -11.0)));
     }
 
-    /// Adds the traffic to each shard. Similar loads share a path, so their tints don't add up.
+    /// Adds the traffic to each row. Similar loads share a path, so their tints don't add up.
     fn bands(&mut self, shards: &[&Shard]) {
         let Self { scene, layout, .. } = self;
         let lightest = shards.iter().map(|shard| shard.load).fold(MAX_LOAD, f64::min);
