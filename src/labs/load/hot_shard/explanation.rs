@@ -49,7 +49,7 @@ impl Outcome<'_> {
 
         // “Since Shard B crashed” reads as a cause, so it's only for a fault that had an effect.
         let period = match self.finding {
-            Some(Finding::LostSubkey | Finding::Crashed | Finding::Slow) => {
+            Some(Finding::LostSubkey | Finding::Crashed { .. } | Finding::Slow) => {
                 moment.period.to_string()
             }
             _ => format!("in the last {}", format::duration(moment.requests.duration)),
@@ -86,10 +86,12 @@ impl Outcome<'_> {
                 "Each read of the hot key needs all {} subkeys, so a crashed shard fails them all.",
                 moment.params.salt
             ),
-            Some(Finding::Crashed) if busiest.is_throttling => {
+            Some(Finding::Crashed { .. }) if busiest.is_throttling => {
                 format!("A crashed shard fails all of its requests, and {load}.")
             }
-            Some(Finding::Crashed) => "A crashed shard fails all of its requests.".to_owned(),
+            Some(Finding::Crashed { .. }) => {
+                "A crashed shard fails all of its requests.".to_owned()
+            }
             Some(Finding::Slow) if busiest.is_overloaded() => {
                 format!("A slow shard can’t keep up, and {load}.")
             }
@@ -102,7 +104,8 @@ impl Outcome<'_> {
 const fn callout(finding: Finding) -> &'static str {
     match finding {
         Finding::LostSubkey => "Every hot read needs the crashed shard.",
-        Finding::Crashed => "Requests for a crashed shard’s keys fail.",
+        Finding::Crashed { has_overload: true } => "Both a crash and an overload fail requests.",
+        Finding::Crashed { has_overload: false } => "Requests for a crashed shard’s keys fail.",
         Finding::Slow => "A slow shard can’t reach its usual capacity.",
         Finding::HotKey => "All requests for one key go to the same shard.",
         Finding::FanOut => "Each read has to visit every subkey’s shard.",

@@ -77,3 +77,15 @@ fn a_comparison_checks_every_strategy_for_throttling() {
     assert!(violations(&format!("{link};strategy=range")).is_empty());
     assert_eq!(violations(link), ["all-served"]);
 }
+
+#[test]
+fn a_crash_does_not_hide_an_overload() {
+    let callout = |capacity: u32| {
+        let link = format!(
+            "scenario=celebrity;pattern=uniform;capacity={capacity};do=40ms:crash:n1;at=end"
+        );
+        explanation_of(&link).callout.unwrap()
+    };
+    assert_eq!(callout(1_500), "Both a crash and an overload fail requests.");
+    assert_eq!(callout(3_000), "Requests for a crashed shard’s keys fail.");
+}
