@@ -17,6 +17,9 @@ impl Outcome {
             let names = Vec::from_iter(self.crashed.iter().map(|tier| tier.name));
             sentences.push(format!("Earlier, {} crashed.", join_names(&names)));
         }
+        if self.failed > 0 && self.was_web_breaker_open {
+            sentences.push("Web’s breaker was open for a while.".to_owned());
+        }
 
         Explanation {
             headline: sentences.join(" "),

@@ -29,6 +29,8 @@ pub(super) struct Outcome {
     pub has_cascaded: bool,
     /// Which of web and product have crashed, even if they have restarted.
     pub crashed: Vec<Tier>,
+    /// Whether web's breaker, which fails whole pages, has opened and then closed again.
+    pub was_web_breaker_open: bool,
     /// Whether the status is a queue, which has violated [`NO_CASCADE`].
     pub is_violation: bool,
 }
@@ -122,6 +124,8 @@ impl Outcome {
             timed_out: world::timeouts(&store),
             has_cascaded,
             crashed: crashed(store.recording(), at),
+            was_web_breaker_open: world::breaker_changes(store.recording(), WEB, at).next()
+                == Some(BreakerState::Closed),
             is_violation: has_queue && has_cascaded,
         }
     }

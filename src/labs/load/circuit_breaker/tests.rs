@@ -130,3 +130,13 @@ fn dates_from_before_a_fault_do_not_count_as_returning() {
     let run = "scenario=breaker;fault=slow;outage=1ms;do=1001001us:crash:n3";
     assert_eq!(invariant_status(run, "dates-return"), hb_sim::InvariantStatus::NotTested);
 }
+
+#[test]
+fn the_count_of_failed_pages_mentions_a_breaker_that_has_closed_again() {
+    let headline = |breaker: &str| {
+        let settings = "scenario=wrong-call;window-time=2s;slow=200ms;do=1200001us:crash:n3";
+        explanation_of(&format!("{settings}{breaker};at=end")).headline
+    };
+    assert!(headline("").ends_with("Web’s breaker was open for a while."));
+    assert!(!headline(";breaker=off").contains("breaker"));
+}
