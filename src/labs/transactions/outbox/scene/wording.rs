@@ -67,7 +67,7 @@ pub fn verdict(order: &OrderStatus) -> Option<(&'static str, Tone)> {
     match order.shipments {
         0 => order.is_lost().then_some(("✗ Never ships", Tone::Red)),
         1 if order.is_committed => Some(("✓ Shipped", Tone::Green)),
-        1 if order.is_phantom() => Some(("✗ Shipped", Tone::Red)),
+        1 if order.is_phantom() => Some(("✗ Shipped anyway", Tone::Red)),
         1 => Some(("Shipped", Tone::Gray)),
         2 => Some(("✗ Shipped twice", Tone::Red)),
         _ => Some(("✗ Shipped again", Tone::Red)),
