@@ -145,9 +145,15 @@ impl Painter<'_> {
         let key = format!("link/{from}/{to}");
         let route = self.layout.route(from, to);
         let network = self.moment.world.network();
+        let is_cut = !network.can_reach(from, to) || !network.can_reach(to, from);
 
         let link = match traffic {
-            _ if !network.can_reach(from, to) || !network.can_reach(to, from) => Link::cut(route),
+            // The step got through, so the cut goes beside its arrow.
+            Traffic::Once | Traffic::Repeated if is_cut => {
+                self.scene.add(format!("{key}/done"), Link::arrow(route.in_lane(-LANE), tone));
+                Link::cut(route.in_lane(LANE))
+            }
+            _ if is_cut => Link::cut(route),
             Traffic::Nothing => Link::wire(route),
             Traffic::Missing => Link::lost(route.until(LOST_AT)),
             Traffic::Once => Link::arrow(route, tone),

@@ -87,3 +87,11 @@ fn a_store_with_other_orders_is_not_drawn_as_empty() {
     assert_eq!(final_text(link, "broker/empty").unwrap(), "no 4711");
     assert_eq!(final_text(link, "inbox").unwrap(), "others");
 }
+
+#[test]
+fn a_step_that_got_through_keeps_its_arrow_after_a_cut() {
+    let link = "scenario=broker-first;orders=4;do=18010us:partition:n1";
+    assert!(final_text(link, "link/1/3/done").is_some());
+    assert!(final_text(link, "link/1/2/done").is_none());
+    assert_scene_fits(&parse_run(link), draw);
+}
