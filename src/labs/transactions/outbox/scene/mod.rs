@@ -150,8 +150,8 @@ impl Painter<'_> {
         let link = match traffic {
             // The step got through, so the cut goes beside its arrow.
             Traffic::Once | Traffic::Repeated if is_cut => {
-                self.scene.add(format!("{key}/done"), Link::arrow(route.in_lane(-LANE), tone));
-                Link::cut(route.in_lane(LANE))
+                self.scene.add(format!("{key}/done"), Link::arrow(route.in_lane(LANE), tone));
+                Link::cut(route.in_lane(-LANE))
             }
             _ if is_cut => Link::cut(route),
             Traffic::Nothing => Link::wire(route),
