@@ -416,19 +416,34 @@ impl Painter<'_> {
         self.scene.add_first_that_fits(key, labels);
     }
 
-    /// Draws a virtual node as a circle around its server's name. Returns whether there was room.
+    /// Draws a virtual node as a circle around its server's name, beside the ring if a neighbor is
+    /// in the way. Returns whether there was room.
     fn marker(&mut self, key: &str, position: f64, server: Node) -> bool {
-        let center = self.on_ring(position);
+        let Layout { center, radius, marker_radius, .. } = self.layout;
         let tone = if server.up { server_tone(server.id) } else { Tone::Gray };
-        let name =
-            Label::new(server_name(server.id), center, tone).size(self.canvas.pick(12.0, 14.0));
+        let size = self.canvas.pick(12.0, 14.0);
+        let name = |middle| Label::new(server_name(server.id), middle, tone).size(size);
 
-        let has_room = self.scene.add_first_that_fits(format!("{key}/letter"), [name]);
-        if has_room {
-            let marker = Dot::new(center, self.layout.marker_radius, tone).hollow();
-            self.scene.add(format!("{key}/marker"), marker);
-        }
-        has_room
+        let point = self.on_ring(position);
+        let sidestep = 2.0 * SIDESTEP * marker_radius;
+        let beside = [sidestep, -sidestep].map(|step| center.on_circle(radius + step, position));
+        let has_room = |middle: &Point| {
+            let circle = Rect::around(*middle, 2.0 * marker_radius, 2.0 * marker_radius);
+            self.scene.has_room_for(circle) && self.scene.has_room_for(name(*middle).bounds())
+        };
+
+        let middle = if self.scene.has_room_for(name(point).bounds()) {
+            point
+        } else if let Some(middle) = beside.into_iter().find(has_room) {
+            self.scene.add(format!("{key}/stem"), Mark::lines([[point, middle]], tone));
+            middle
+        } else {
+            return false;
+        };
+
+        self.scene.add(format!("{key}/letter"), name(middle));
+        self.scene.add(format!("{key}/marker"), Dot::new(middle, marker_radius, tone).hollow());
+        true
     }
 
     fn ticks(&mut self, ticks: &[(f64, u16)]) {

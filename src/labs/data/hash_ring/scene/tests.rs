@@ -269,3 +269,12 @@ fn the_busiest_share_beside_columns_counts_its_keys() {
 fn bounded_loads_do_not_promise_the_next_server() {
     assert_eq!(final_text("scheme=bounded;nodes=3;vnodes=1;do=", "below"), "until there’s room");
 }
+
+#[test]
+fn a_crowded_virtual_node_is_still_named() {
+    let history = simulate("scenario=node-failure");
+    for canvas in Canvas::ALL {
+        let parts = draw(&history, history.end(), canvas).into_elements();
+        assert_eq!(parts.filter(|(key, _)| key.ends_with("/letter")).count(), 15, "{canvas:?}");
+    }
+}
