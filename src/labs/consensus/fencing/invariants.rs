@@ -41,13 +41,13 @@ const NO_LOST_MONEY: &str = "The balance includes every deposit the account acce
 
 /// The lab's invariants.
 pub(super) const ALL: &[Property<Cluster<Fencing>>] = &[
-    late_write_invariant("trusting-late", "Unfenced: no late writes", |world| {
+    late_write_invariant("trusting-late", "Unfenced: no stale writes", |world| {
         no_late_writes(world, WritePolicy::Unfenced)
     }),
-    late_write_invariant("fenced-late", "Fenced: no late writes", |world| {
+    late_write_invariant("fenced-late", "Fenced: no stale writes", |world| {
         no_late_writes(world, WritePolicy::Fenced)
     }),
-    late_write_invariant("comparing-late", "Versioned: no late writes", |world| {
+    late_write_invariant("comparing-late", "Versioned: no stale writes", |world| {
         no_late_writes(world, WritePolicy::Versioned)
     }),
     invariant(UNFENCED_LOST, "Unfenced: no lost money", NO_LOST_MONEY, |world| {
