@@ -16,7 +16,7 @@ pub(super) const ALL: &[Property<Store>] = &[
         .description("No page has to queue for a worker in web or product.")
         .check(no_cascade)
         .tested_when(has_fault, "No service has had a fault."),
-    Property::new(DATES_RETURN, "Delivery dates return")
+    Property::new(DATES_RETURN, "Delivery dates return soon")
         .description(
             "After delivery recovers, at most 100 calls (one second’s worth) are rejected while \
              product is healthy.",
