@@ -173,7 +173,8 @@ parameters! {
     DISK_LATENCY: Micros = Parameter::time("disk-latency", "Disk write latency", (0, 100), 0, 1)
         .zero_label("instant")
         .help("How long an acceptor takes to persist its state before it promises or accepts. \
-            Rejections need no disk write.")
+            Rejections need no disk write. In this model, a crash doesn’t interrupt a write or \
+            its reply.")
         .group("Network");
     DELAY: Micros = network::DELAY;
     JITTER: i64 = network::JITTER;
