@@ -20,7 +20,7 @@ const BRACKET_DEPTH: f64 = 6.0;
 pub(super) fn draw(scene: &mut Scene, layout: Layout, params: &Params, stats: &Stats) {
     cutoff_label(scene, layout, params.timeout);
     if layout.canvas == Canvas::Wide {
-        axis(scene, layout);
+        axis(scene, layout, params);
         late_replies(scene, layout, params, stats);
         bars(scene, layout, params.timeout, stats);
     } else if stats.calls > 0 {
@@ -43,13 +43,15 @@ fn average_call(scene: &mut Scene, layout: Layout, mean: Micros) {
 }
 
 /// Draws the histogram's title, baseline, and tick labels.
-fn axis(scene: &mut Scene, layout: Layout) {
+fn axis(scene: &mut Scene, layout: Layout, params: &Params) {
     let chart = layout.chart();
     let baseline = [Micros::ZERO, layout.limit].map(|time| layout.point(time, chart.bottom));
     scene.add("axis", Mark::lines([baseline], Tone::Gray).width(1.0));
 
+    // A retry or a hedge can end a call sooner than its first request does.
+    let name = if params.mitigation().is_some() { "First tries" } else { "All calls" };
     let title = Point::new(layout.server().center().x, chart.center().y);
-    scene.add("chart/name", Label::new("All calls", title, Tone::Ink));
+    scene.add("chart/name", Label::new(name, title, Tone::Ink));
 
     let step = if layout.limit < Micros::from_millis(200) { 50 } else { 100 };
     let ticks = (0..).map(|index| Micros::from_millis(index * step));

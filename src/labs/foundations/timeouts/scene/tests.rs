@@ -135,3 +135,9 @@ fn with_retries_a_share_of_pages_names_its_unit() {
 
     assert_eq!(stats(&history, history.end())[0].value, "6.2% of pages");
 }
+
+#[test]
+fn the_histogram_says_when_it_leaves_out_hedges() {
+    assert_eq!(final_scene("hedge=0ms").text_of("chart/name").unwrap(), "All calls");
+    assert_eq!(final_scene("hedge=5ms").text_of("chart/name").unwrap(), "First tries");
+}
