@@ -26,6 +26,13 @@ impl Outcome {
                 with_stale_payment(summary, bank).with_callout(why_overdrawn(bank, paid))
             }
             Self::Wrong(request) => summary.with_callout(why_wrong(&request)),
+            Self::Failed(request) if request.wait == Some(Wait::Late) => {
+                let headline = format!(
+                    "{} The {} timeout is shorter than a round trip.",
+                    summary.headline, bank.params.timeout
+                );
+                Explanation { headline, ..summary }.with_callout(why_failed(&request))
+            }
             Self::Failed(request) => summary.with_callout(why_failed(&request)),
             Self::Idle => summary
                 .with_callout(format!("Three sites each keep a copy of one ${opening} account.")),

@@ -149,3 +149,9 @@ fn the_readers_latest_error_outranks_an_earlier_timeout() {
                 do=1ms:read:n1,500ms:isolate:n3,510ms:read:n3;at=end";
     assert!(explanation_of(link).callout.unwrap().starts_with("East couldn’t reach"));
 }
+
+#[test]
+fn the_headline_names_a_timeout_that_is_too_short() {
+    let headline = explanation_of("scenario=no-partition;rtt=120ms;at=end").headline;
+    assert!(headline.ends_with("The 100 ms timeout is shorter than a round trip."), "{headline}");
+}
