@@ -165,6 +165,10 @@ fn describe_progress(name: &str, progress: Progress) -> String {
         Progress::Committed(command) => {
             format!("A majority stored {}, so it’s committed.", subject(command))
         }
+        Progress::CommittedIndirectly(command) => format!(
+            "A majority stored an entry from a later term, which also commits {}.",
+            subject(command)
+        ),
         Progress::CommittedRetry(write) => format!(
             "{name} took over without {}, and committed it only after {} retried.",
             format_key_value(write.key, write.value),

@@ -114,6 +114,8 @@ pub struct Request<'a> {
 pub struct Spread {
     /// The entry being followed.
     pub entry: Entry,
+    /// Its position in the log.
+    pub index: Index,
     /// The members that have it in their logs.
     pub holders: Voters,
     /// Whether any server has committed it.
@@ -159,15 +161,26 @@ impl<'a> Moment<'a> {
     /// Returns the term of the first entry that was committed at an index. This replays part of the
     /// run, so it's only for an entry that has been compacted or overwritten.
     pub fn first_committed_term(&self, index: Index) -> Option<Term> {
+        self.read_first_committer(index, |leader| {
+            // A lone server appends an entry and commits it in one step.
+            leader.log.term_at(index).unwrap_or(leader.current_term)
+        })
+    }
+
+    /// Returns the term of the leader that first committed an index. This replays part of the run.
+    pub fn committer_term(&self, index: Index) -> Option<Term> {
+        self.read_first_committer(index, |leader| leader.current_term)
+    }
+
+    /// Reads a term from the server that first committed an index, just before it did.
+    fn read_first_committer(&self, index: Index, read: impl Fn(&Server) -> Term) -> Option<Term> {
         let commit = self.history.entries_until(self.at).iter().find(|entry| {
             let committed = entry.event.note.and_then(|note| note.effects.committed);
             committed.is_some_and(|(_, last)| last >= index)
         })?;
 
         let before = self.history.world_at(commit.at.minus(Micros(1)));
-        let leader = find_server(&before, commit.event.node)?;
-        // A lone server appends an entry and commits it in one step.
-        Some(leader.log.term_at(index).unwrap_or(leader.current_term))
+        find_server(&before, commit.event.node).map(read)
     }
 
     /// Returns the write in an entry that was sent to a follower, even if no log still has it.
@@ -304,7 +317,7 @@ impl<'a> Moment<'a> {
         let id = EntryId { term: entry.term, index };
 
         let holders = self.holders(id).intersection(replica.server.members.all());
-        Some(Spread { entry, holders, is_committed: self.is_committed(id) })
+        Some(Spread { entry, index, holders, is_committed: self.is_committed(id) })
     }
 
     /// Returns the latest operation of each client that has started one.

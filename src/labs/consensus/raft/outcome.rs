@@ -100,6 +100,8 @@ pub enum Progress {
     /// This server has started a pre-vote, but no election.
     OutlastedPreVote(NodeId),
     Committed(Command),
+    /// The command is from an earlier term, and was committed along with a newer entry.
+    CommittedIndirectly(Command),
     /// It lacked another leader's copy of this write, and committed the client's retry.
     CommittedRetry(Write),
     NeedsBothMajorities,
@@ -333,8 +335,13 @@ fn progress(moment: &Moment<'_>, leader: &Replica<'_>) -> Progress {
         && moment.world.protocol().params().rules.commit_current_term_only;
 
     if spread.is_committed {
-        retried_write(moment, leader, spread.entry)
-            .map_or(Progress::Committed(command), Progress::CommittedRetry)
+        let is_indirect = is_held_back
+            && moment.committer_term(spread.index).is_some_and(|term| term > spread.entry.term);
+        match retried_write(moment, leader, spread.entry) {
+            Some(write) => Progress::CommittedRetry(write),
+            None if is_indirect => Progress::CommittedIndirectly(command),
+            None => Progress::Committed(command),
+        }
     } else if members.is_quorum(spread.holders) {
         if is_held_back {
             Progress::FromEarlierTerm(command)

@@ -425,3 +425,12 @@ fn the_callout_credits_the_retry_that_saved_a_write() {
     let callout = explanation_of(link).callout.unwrap();
     assert_eq!(callout, "S3 took over without x = 1, and committed it only after Ana retried.");
 }
+
+#[test]
+fn a_majority_alone_gets_no_credit_for_committing_an_old_entry() {
+    let link = "scenario=election;logs=figure-8;do=589939us:pause:n3;at=end";
+    assert_eq!(
+        explanation_of(link).callout.unwrap(),
+        "A majority stored an entry from a later term, which also commits x = 2."
+    );
+}
