@@ -93,3 +93,21 @@ fn each_wrong_quiz_answer_is_spoken_with_its_own_explanation() {
         }
     });
 }
+
+#[test]
+fn a_menu_is_inert_until_it_works() {
+    let states = "[...new Set([...document.querySelectorAll('main select')]
+        .map(menu => getComputedStyle(menu).interactivity))].join()";
+    let unload = "document.querySelectorAll('[data-ready]')
+        .forEach(element => element.removeAttribute('data-ready'))";
+
+    browser().run_test(move |session| async move {
+        for page in ["/lab/raft/", "/drill/"] {
+            session.open(page).await;
+            session.wait_until("the menus work", &format!("{states} === 'auto'")).await;
+
+            session.execute(unload).await;
+            assert_eq!(session.eval_string(states).await, "inert", "{page}");
+        }
+    });
+}
