@@ -129,12 +129,8 @@ impl<T> LoadState<T> {
     pub fn view(self, render: impl FnOnce(Arc<T>) -> AnyView) -> AnyView {
         match self {
             Self::Ready(value) => render(value),
-            Self::Loading => view! {
-                <p class="muted" role="status">
-                    "Loading…"
-                </p>
-            }
-            .into_any(),
+            // As a live region, this would be spoken after the content had replaced it.
+            Self::Loading => view! { <p class="muted">"Loading…"</p> }.into_any(),
             Self::Failed(error) => error.notice("this content"),
         }
     }
