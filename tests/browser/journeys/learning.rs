@@ -82,6 +82,7 @@ fn flashcards_work_by_keyboard_and_persist() {
         session.wait_for_text(".review > [role=status]", "Answer 1: Knew it.").await;
         wait_until_stored(&session, "\"cards\":{\"term/").await;
         session.click("[data-command=end]").await;
+        session.find(".review-start > span:focus").await;
         let has_retained_card =
             "document.querySelectorAll('.review-counts dd')[1]?.textContent === '1'";
         session.wait_until("one card counts as retained", has_retained_card).await;

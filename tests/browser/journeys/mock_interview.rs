@@ -63,7 +63,7 @@ fn a_short_interview_ends_with_a_debrief_and_cards_to_review() {
         session.set(".mock textarea", "A conditional update").await;
         for question in ["The sale opens", "before her hold expires"] {
             session.click("[data-command=next-phase]").await;
-            session.wait_for_text(".mock .interviewer", question).await;
+            session.wait_for_text(".mock div.interviewer:focus", question).await;
         }
         session.reload().await;
         session.wait_for_text(".mock .interviewer", "before her hold expires").await;

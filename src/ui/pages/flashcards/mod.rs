@@ -252,7 +252,7 @@ fn Overview(cards: Cards, session: FlashcardSession) -> impl IntoView {
     Effect::new(move |_| {
         // The focused card was just removed.
         if answered > 0 {
-            browser::query_all(".review-start").iter().for_each(browser::focus_for_reading);
+            browser::query_all(".review-start > span").iter().for_each(browser::focus_for_reading);
         }
     });
 

@@ -122,10 +122,11 @@ fn finish(mock: Mock) {
 fn content(mock: Mock, phase: Phase) -> AnyView {
     let script = mock.content.read_value().script.clone();
     let says = |text: AnyView| {
+        // Orca reads a focused paragraph twice.
         view! {
-            <p class="interviewer" tabindex="-1">
+            <div class="interviewer" tabindex="-1">
                 {text}
-            </p>
+            </div>
         }
     };
     let exchange = |question: AnyView, field: Field, label: &'static str, rows: u8| {
@@ -267,9 +268,9 @@ fn clarifications(mock: Mock) -> AnyView {
 fn facts(mock: Mock) -> AnyView {
     view! {
         <div class="mock-questions">
-            <p class="interviewer" tabindex="-1">
+            <div class="interviewer" tabindex="-1">
                 "Here’s what I can tell you. Check the questions that you asked."
-            </p>
+            </div>
             {fact_checklist(mock)}
         </div>
     }
