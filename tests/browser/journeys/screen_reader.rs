@@ -111,3 +111,13 @@ fn a_menu_is_inert_until_it_works() {
         }
     });
 }
+
+#[test]
+fn a_link_to_a_figure_leads_to_something_with_a_name() {
+    browser().run_test(|session| async move {
+        session.open(CHAPTER).await;
+        let id = session.eval_string("document.querySelector('.inline-lab-frame').id").await;
+        session.execute(&format!("location.hash = '{id}'")).await;
+        session.find(".inline-lab-frame[role=group][aria-label]:focus").await;
+    });
+}

@@ -212,7 +212,7 @@ pub fn live_figure(figure: &LiveFigure, config: &Figure) -> Html {
     // Serializing strings, numbers, and booleans can't fail.
     let config = serde_json::to_string(config).unwrap_or_default();
     html! {
-        div.lab-frame.inline-lab-frame id=(figure.id) {
+        div.lab-frame.inline-lab-frame id=(figure.id) role="group" aria-label="Interactive figure" {
             (mount_point(&figure.lab, &figure.run, Mount::Figure(&config), &figure.html))
         }
     }
