@@ -12,6 +12,7 @@ use leptos::prelude::*;
 
 use crate::focus;
 use crate::state::Editor;
+use crate::toolbar::announce_edit;
 
 /// Renders the selection's settings. Escape closes them.
 pub fn view(editor: Editor) -> AnyView {
@@ -320,6 +321,7 @@ fn step_button(
 /// Applies a change to a setting, and keeps that setting's panel open.
 fn apply_setting(editor: Editor, edit: &Edit) {
     let Some(site) = editor.apply_or_report(edit) else { return };
+    announce_edit(editor, "Changed");
 
     // A connection with one call shows that call's settings. Stay on it if it's retargeted.
     if matches!(editor.selection.get(), Selection::Connection(..))
@@ -338,7 +340,10 @@ fn name_field(editor: Editor, id: &str, label: Signal<String>, name: Signal<Stri
         let text = event_target_value(&event);
         let is_unchanged = text.trim() == name.get();
         match editor.apply(&Edit::Rename(editor.selection.get(), text)) {
-            Ok(selection) => editor.selection.set(selection),
+            Ok(selection) => {
+                editor.selection.set(selection);
+                announce_edit(editor, "Renamed");
+            }
             Err(_) if is_unchanged => error.write().clear(),
             Err(problem) => error.set(format!("Not renamed: {}.", problem.message)),
         }
@@ -418,6 +423,7 @@ fn run_command(editor: Editor, command: Command) {
         }
         Command::Apply(edit) => {
             let Some(changed) = editor.apply_or_report(&edit) else { return };
+            announce_edit(editor, "Done");
 
             match edit {
                 // Stay on the button, so that it can be pressed again.

@@ -1,6 +1,6 @@
 //! The design's cost, and the commands that don't need a selection.
 
-use hb_components::dom::{browser, shortcuts};
+use hb_components::dom::{browser, shortcuts, speech};
 use hb_components::draw::shape::{Shape, html_shape};
 use hb_design::edit::{History, Selection};
 use hb_design::{Check, dollars};
@@ -15,7 +15,7 @@ pub fn view(editor: Editor) -> AnyView {
     Effect::new(move |_| browser::on_window(keydown, move |event| handle_key(editor, &event)));
 
     view! {
-        {move || cost(editor)}
+        {move || Cost::of(editor).view()}
         <button
             type="button"
             data-command="add"
@@ -57,10 +57,16 @@ fn history_button(
 
 /// Undoes or redoes an edit, unless the design is read-only.
 fn step_history(editor: Editor, step: fn(&mut History)) {
-    if !editor.is_read_only() {
-        editor.history.update(step);
-        request_animation_frame(focus::recover);
+    if editor.is_read_only() {
+        return;
     }
+
+    let before = editor.design_file.get_untracked();
+    editor.history.update(step);
+    request_animation_frame(focus::recover);
+
+    let has_changed = editor.design_file.get_untracked() != before;
+    announce_edit(editor, if has_changed { "Done" } else { "No change" });
 }
 
 /// Undoes on Ctrl+Z or Cmd+Z, and redoes with Shift. Text fields keep their own undo.
@@ -79,28 +85,47 @@ fn handle_key(editor: Editor, event: &KeyboardEvent) {
     }
 }
 
-/// Renders the design's monthly cost, and how it compares with the stage's budget.
-fn cost(editor: Editor) -> Shape {
-    let total = editor.with_draft(|draft| draft.bill().total());
-    let budget = editor.challenge().and_then(|challenge| {
-        let mut requirements = challenge.stages.get(editor.stage.get())?.requirements.iter();
-        requirements.find_map(|requirement| match requirement.check {
-            Check::Cost(limit) => Some(limit),
-            _ => None,
-        })
-    });
+/// Tells a screen reader the `outcome` of the reader's edit, and what the design now costs.
+pub fn announce_edit(editor: Editor, outcome: &str) {
+    let Cost { total, note, .. } = untrack(|| Cost::of(editor));
+    speech::say(format!("{outcome}. {total}. {note}."));
+}
 
-    let excess = budget.filter(|&limit| total > limit).map(|limit| total - limit);
-    let note = match (budget, excess) {
-        (_, Some(excess)) => format!("{} over budget", dollars(excess)),
-        (Some(limit), None) => format!("Budget {}", dollars(limit)),
-        (None, None) => "Illustrative prices".to_owned(),
-    };
+/// The design's monthly cost in words, and how it compares with the stage's budget.
+struct Cost {
+    total: String,
+    note: String,
+    is_over_budget: bool,
+}
 
-    html_shape! {
-        <p class="editor-cost" role="status" data-over={excess.map(|_| "")}>
-            <strong>{format!("{} a month ", dollars(total))}</strong>
-            <small>{note}</small>
-        </p>
+impl Cost {
+    fn of(editor: Editor) -> Self {
+        let total = editor.with_draft(|draft| draft.bill().total());
+        let budget = editor.challenge().and_then(|challenge| {
+            let mut requirements = challenge.stages.get(editor.stage.get())?.requirements.iter();
+            requirements.find_map(|requirement| match requirement.check {
+                Check::Cost(limit) => Some(limit),
+                _ => None,
+            })
+        });
+
+        let excess = budget.filter(|&limit| total > limit).map(|limit| total - limit);
+        let note = match (budget, excess) {
+            (_, Some(excess)) => format!("{} over budget", dollars(excess)),
+            (Some(limit), None) => format!("Budget {}", dollars(limit)),
+            (None, None) => "Illustrative prices".to_owned(),
+        };
+
+        let total = format!("{} a month", dollars(total));
+        Self { total, note, is_over_budget: excess.is_some() }
+    }
+
+    fn view(self) -> Shape {
+        html_shape! {
+            <p class="editor-cost" data-over={self.is_over_budget.then_some("")}>
+                <strong>{format!("{} ", self.total)}</strong>
+                <small>{self.note}</small>
+            </p>
+        }
     }
 }

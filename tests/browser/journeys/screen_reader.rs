@@ -121,3 +121,20 @@ fn a_link_to_a_figure_leads_to_something_with_a_name() {
         session.find(".inline-lab-frame[role=group][aria-label]:focus").await;
     });
 }
+
+#[test]
+fn a_design_s_cost_is_spoken_only_after_an_edit() {
+    browser().run_test(|session| async move {
+        session.open("/design/ticket-sale/").await;
+        session.click("[data-command=add]:enabled").await;
+        session.find(".editor-cost:not([role], [aria-live])").await;
+        let spoken = format!("document.querySelector('{SPOKEN}')?.textContent ?? ''");
+        assert!(!session.eval_string(&spoken).await.contains('$'));
+
+        session.click("[data-label=Cache]").await;
+        session.click("[data-kind=confirm]").await;
+        session.wait_for_text(SPOKEN, "Done. $").await;
+        session.set("[data-setting=Instances] select", "30").await;
+        session.wait_for_text(SPOKEN, "over budget").await;
+    });
+}
