@@ -72,6 +72,22 @@ fn send_one_adapted_meeting(width: u32, height: u32) {
 }
 
 #[test]
+fn the_first_click_after_typing_a_note_copies_the_link() {
+    browser().with_script(MOCK_CLIPBOARD).run_test(|session| async move {
+        session.set_viewport(1366, 650).await;
+        session.open("/group/").await;
+        let week = ".course-offer:not(.is-other) [data-meeting=sharding]";
+        session.click(&format!("{week} > summary")).await;
+        session.click(&format!("{week} [data-command=alone]")).await;
+
+        session.find("[data-set=group-note]").await.send_keys("Upstairs").await.unwrap();
+        session.execute("scrollTo(0, 0)").await;
+        session.click("[data-command=copy-link]").await;
+        session.wait_until("the link has the note", "copied[0]?.includes('pstairs')").await;
+    });
+}
+
+#[test]
 fn the_editor_stays_on_its_meeting_which_can_then_stand_alone() {
     browser().run_test(|session| async move {
         session.open("/group/#course=1/eight-weeks/5f3a9c/2099-01-01/end").await;

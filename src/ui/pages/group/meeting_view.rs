@@ -134,7 +134,9 @@ fn header(open: OpenPlan) -> AnyView {
     };
     let note = move || {
         let note = open.session.read().meeting.note.clone();
-        (!note.is_empty()).then(|| view! { <p class="written">{with_links(&note)}</p> })
+        // The note is saved when a press leaves its field. Showing it then would move the button.
+        let is_shown = !note.is_empty() && !open.group.is_editing.get();
+        is_shown.then(|| view! { <p class="written">{with_links(&note)}</p> })
     };
 
     view! {
