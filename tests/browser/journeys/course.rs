@@ -321,6 +321,20 @@ fn a_demos_slider_keeps_its_arrow_keys() {
 }
 
 #[test]
+fn the_arrow_keys_move_the_slides_after_a_drag() {
+    browser().run_test(|session| async move {
+        present_sagas(&session).await;
+        session.click(".presenter [data-command=next]").await;
+        wait_for_slide(&session, 2).await;
+
+        session.click("[data-parameter=retries]").await;
+        session.find(".presenter h2:focus").await;
+        session.press_key(Key::Right).await;
+        wait_for_slide(&session, 3).await;
+    });
+}
+
+#[test]
 fn the_speaker_window_has_the_answer_and_moves_the_slides() {
     browser().run_test(|session| async move {
         present_sagas(&session).await;

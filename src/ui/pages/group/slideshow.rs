@@ -21,6 +21,8 @@ const BOOKMARK_KEY: &str = "slides-bookmark";
 
 /// The controls that the arrow keys adjust.
 const ARROW_CONTROLS: &str = "input[type=range], select, [role=slider]";
+/// The ones that are dragged.
+const SLIDERS: &str = "input[type=range], [role=slider]";
 /// The parts that the up and down arrows may need to scroll.
 const SCROLLING_PARTS: &str = ".slide, .slide-text, .speaker-page";
 /// What gets the focus on each slide.
@@ -75,6 +77,7 @@ impl Slideshow {
                     show.step(direction);
                 }
             });
+            browser::on_window(ev::pointerup, |_| release_slider());
         });
         show
     }
@@ -171,6 +174,16 @@ pub fn Timer(show: Slideshow) -> impl IntoView {
         <span class="presenter-timer" class:is-over=is_over role="timer">
             {text}
         </span>
+    }
+}
+
+/// Gives the arrow keys back to the slides after a drag. A slider that was reached with Tab keeps
+/// them.
+fn release_slider() {
+    let focused = document().active_element();
+    if focused.is_some_and(|element| browser::closest(&element, SLIDERS).is_some()) {
+        // The slider finishes its drag first.
+        request_animation_frame(|| browser::focus_selector(HEADING));
     }
 }
 
