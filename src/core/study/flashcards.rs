@@ -179,6 +179,14 @@ impl Document {
         !(self.chapters.is_empty() && self.sections.is_empty() && self.cards.is_empty())
     }
 
+    /// Returns whether any chapter or section is marked as read. New cards come only from those.
+    #[must_use]
+    pub fn has_read_anything(&self) -> bool {
+        [&self.chapters, &self.sections]
+            .iter()
+            .any(|map| map.iter().any(|(key, _)| map.is_set(key)))
+    }
+
     /// Returns whether the reader has finished a session on the current review day.
     #[must_use]
     pub fn has_reviewed_today(&self, time: LocalTime) -> bool {
@@ -299,5 +307,17 @@ mod tests {
 
         let last = updated.review_history("a").and_then(Answers::last);
         assert_eq!(last.map(|last| last.grade), Some(Grade::Known));
+    }
+
+    #[test]
+    fn neither_an_answer_nor_an_unmarked_chapter_counts_as_reading() {
+        let answered = Document::default().record_review("term/quorum", Grade::Known, NOW);
+        assert!(!answered.has_read_anything());
+
+        let read = answered.merged(&answered.mark_chapter("replication", true, NOW));
+        assert!(read.has_read_anything());
+
+        let unmarked = read.merged(&read.mark_chapter("replication", false, NOW + 1));
+        assert!(!unmarked.has_read_anything());
     }
 }

@@ -17,7 +17,7 @@ use crate::site_section::SiteSection;
 use crate::{flashcards, practice, text};
 use hb_components::hydrate::hydration_boundary::HydrationBoundary;
 use hb_components::site::navigation::notify_when_ready;
-use hb_components::site::study_store;
+use hb_components::site::{clock, study_store};
 use hb_study::Document;
 
 /// A card that introduces a section of the site with one example.
@@ -104,17 +104,15 @@ pub fn HomePage() -> impl IntoView {
     }
 }
 
-/// The days until the reader's interview, and a link to the flashcards once they have read
-/// something. Its space is reserved from the start.
+/// The days until the reader's interview, and a link to the flashcards if there are some to
+/// review. Its space is reserved from the start.
 #[component]
 fn Reminders() -> impl IntoView {
     let countdown = || practice::countdown().map(|text| view! { <a href=practice::URL>{text}</a> });
     let flashcards = || {
         let text = match practice::flashcards_due() {
             // Counting the new cards would mean downloading the deck.
-            0 if study_store::with(Document::has_material_to_review) => {
-                "Review flashcards".to_owned()
-            }
+            0 if study_store::with(may_have_new_cards) => "Review flashcards".to_owned(),
             0 => return None,
             1 => "1 flashcard due".to_owned(),
             count => format!("{count} flashcards due"),
@@ -122,6 +120,11 @@ fn Reminders() -> impl IntoView {
         Some(view! { <a href=flashcards::URL>{text}</a> })
     };
     view! { <p class="home-reminders">{countdown}{flashcards}</p> }
+}
+
+fn may_have_new_cards(doc: &Document) -> bool {
+    // SSR has no progress, and so never reads the clock.
+    doc.has_read_anything() && !doc.has_reviewed_today(clock::local_time())
 }
 
 fn section_cards() -> String {
