@@ -75,7 +75,7 @@ pub fn Flashcard(
         .into_any(),
         CardFace::Question { prompt, short } => view! {
             <div class="review-front">
-                <p class="review-prompt">"Answer out loud in two or three sentences."</p>
+                <p class="review-prompt">"Answer out loud. The main idea is enough."</p>
                 <HtmlBlock markup=prompt />
             </div>
             <CardBack text=short is_revealed on_grade />

@@ -300,7 +300,7 @@ fn StartPrompt(
         batch.is_empty() || study_store::with(|doc| doc.has_reviewed_today(clock::local_time()));
 
     let message = if batch.is_empty() {
-        "Your cards are scheduled for later. Any you missed come back sooner.".to_owned()
+        "You’re done for now. Each card comes back when it’s due.".to_owned()
     } else if is_done {
         "You’re done for today.".to_owned()
     } else {
