@@ -71,6 +71,8 @@ pub enum Field {
     Finished,
     /// The marks of the points that the reader says they covered, separated by spaces.
     Covered,
+    /// The keys of the flashcards that the debrief has added, separated by spaces.
+    Flashcards,
 }
 
 impl Field {
@@ -96,6 +98,7 @@ impl Field {
             Self::FollowUp(id) => &format!("follow-up-{id}"),
             Self::Finished => "finished",
             Self::Covered => "covered",
+            Self::Flashcards => "flashcards",
         };
         format!("{problem}/{started_at}/{name}")
     }

@@ -81,9 +81,16 @@ fn a_short_interview_ends_with_a_debrief_and_cards_to_review() {
             ["> <b>Never</b> sell a seat twice", "> A conditional update", "## Rubric\n\n- "];
         expect_feedback_request(&session, &parts).await;
 
-        session.click("[data-command=add-to-review]").await;
+        for label in ["Add what I missed", "Undo", "Add what I missed"] {
+            session.wait_for_text("[data-command=add-to-review]:not([hidden])", label).await;
+            session.click("[data-command=add-to-review]").await;
+        }
         session.click(".mock-result a[href='review/']").await;
         session.wait_for_text(".review-recent", "What does a senior answer add").await;
+
+        session.back().await;
+        session.wait_for_text(".mock-result", "Added to your flashcards").await;
+        session.find("[data-command=add-to-review][hidden]").await;
     });
 }
 

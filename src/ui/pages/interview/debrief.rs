@@ -440,24 +440,28 @@ fn feedback_request(mock: Mock) -> FeedbackRequest {
 
 /// Renders the button that adds the missed points to the flashcards, and then takes them back.
 fn flashcard_button(mock: Mock, missed: Memo<Vec<Point>>) -> impl IntoView {
-    let saved = RwSignal::new(Vec::<String>::new());
+    // Once the reader has left, they may have reviewed a card, and Undo would take back that answer.
+    let just_added = RwSignal::new(Vec::<String>::new());
+    let to_add = Memo::new(move |_| new_flashcards(mock, &missed.read()));
+
+    let can_undo = move || !just_added.read().is_empty();
+    let is_added =
+        move || can_undo() || (to_add.read().is_empty() && !mock.is_blank(Field::Flashcards));
+
     let toggle = move |_| {
-        let added = std::mem::take(&mut *saved.write());
-        if added.is_empty() {
-            let cards = add_flashcards(mock, &missed.get());
-            saved.set(cards);
+        if can_undo() {
+            just_added.get().iter().for_each(|card| remove_flashcard(mock, card));
+            just_added.set(Vec::new());
         } else {
-            for card in &added {
-                undo_answer(card);
-            }
+            just_added.set(to_add.get());
+            just_added.get().iter().for_each(|card| add_flashcard(mock, card));
         }
     };
 
-    let is_saved = move || !saved.read().is_empty();
-    let is_hidden = move || missed.read().is_empty() && !is_saved();
-    let label = move || if is_saved() { "Undo" } else { "Add what I missed to my flashcards" };
+    let hides_button = move || to_add.read().is_empty() && !can_undo();
+    let label = move || if can_undo() { "Undo" } else { "Add what I missed to my flashcards" };
     let status = move || {
-        is_saved().then(|| {
+        is_added().then(|| {
             view! {
                 "Added to your "
                 <a href=flashcards::URL>"flashcards"</a>
@@ -467,11 +471,12 @@ fn flashcard_button(mock: Mock, missed: Memo<Vec<Point>>) -> impl IntoView {
     };
 
     view! {
-        <p class="buttons" hidden=is_hidden>
+        <p class="buttons" hidden=move || hides_button() && !is_added()>
             <button
                 type="button"
-                class:primary=move || !is_saved()
+                class:primary=move || !can_undo()
                 data-command="add-to-review"
+                hidden=hides_button
                 on:click=toggle
             >
                 {label}
@@ -481,15 +486,24 @@ fn flashcard_button(mock: Mock, missed: Memo<Vec<Point>>) -> impl IntoView {
     }
 }
 
-/// Records the card of each point as missed, and returns the cards' keys.
-fn add_flashcards(mock: Mock, points: &[Point]) -> Vec<String> {
+/// Returns the keys of the points' cards that this interview hasn't added yet.
+fn new_flashcards(mock: Mock, points: &[Point]) -> Vec<String> {
     let slug = mock.slug();
     let mut cards: Vec<_> = points.iter().map(|point| point.part.card_key(&slug)).collect();
     // A level's points are adjacent, and share one card.
     cards.dedup();
-
-    for card in &cards {
-        study_store::update(|doc, now| doc.record_review(card, Grade::Missed, now));
-    }
+    cards.retain(|card| !mock.has(Field::Flashcards, card));
     cards
+}
+
+/// Records a card as missed in this interview.
+fn add_flashcard(mock: Mock, card: &str) {
+    study_store::update(|doc, now| doc.record_review(card, Grade::Missed, now));
+    mock.toggle(Field::Flashcards, card, true);
+}
+
+/// Takes back [`add_flashcard`].
+fn remove_flashcard(mock: Mock, card: &str) {
+    undo_answer(card);
+    mock.toggle(Field::Flashcards, card, false);
 }
