@@ -197,10 +197,15 @@ impl Session {
         let records = self.records.get_untracked();
         let question_list = self.question_list.get_value();
 
-        let correct = records.iter().filter(|record| record.grade == Grade::Known).count();
+        let count = |grade| records.iter().filter(|record| record.grade == grade).count();
+        let correct = count(Grade::Known);
+        let partly = match count(Grade::Hard) {
+            0 => String::new(),
+            count => format!(", and {count} partly correct,"),
+        };
         let time = format_duration(records.iter().map(|record| record.seconds).sum());
         let heading = format!(
-            "You got {correct} of {} right in {time}",
+            "You got {correct} of {} right{partly} in {time}",
             pluralize(records.len(), "question")
         );
 
