@@ -75,7 +75,7 @@ pub(crate) fn Interventions(playback: Playback, marks: Memo<Vec<Mark>>) -> impl 
 
     view! {
         <div class="lab-interventions" hidden=move || all.read().is_empty()>
-            <h2>"What happened"</h2>
+            <h2>"Faults and actions"</h2>
             <p hidden=move || {
                 omitted() == 0
             }>{move || format!("Events has {} more before these.", omitted())}</p>
