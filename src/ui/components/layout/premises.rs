@@ -185,7 +185,7 @@ impl Premises {
         } else if self.ineffective.read().contains(&first) {
             format!("{} (no effect here)", describe(first))
         } else {
-            describe(first)
+            format!("{} (changed)", describe(first))
         })
     }
 
