@@ -7,7 +7,7 @@ use fantoccini::key::Key;
 use serde_json::json;
 
 use crate::support::lab::{self, Lab, NAME};
-use crate::support::session::{Session, browser};
+use crate::support::session::{Session, browser, hold_fetches};
 use crate::support::site;
 use crate::support::test_server::TestServer;
 
@@ -312,13 +312,7 @@ fn a_lab_that_loads_before_the_page_can_be_retried() {
 
 #[test]
 fn a_lab_on_the_first_screen_works_before_the_page_and_keeps_its_run() {
-    // Holds the page's WebAssembly back until `release` is called.
-    let hold = "const [real, held] = [window.fetch, \
-        new Promise(resolve => window.release = resolve)];
-        window.fetch = (url, options) => \
-            (/^page-/.test(url) ? held : Promise.resolve())\
-            .then(() => real(url, options));";
-    browser().with_script(hold).run_test(|session| async move {
+    browser().with_script(hold_fetches("^page-")).run_test(|session| async move {
         session.goto(&session.url("/lab/quorum/")).await;
         session.find(".lab-mount[data-ready]").await;
         session.expect("there is nothing to undo", UNDO_DISABLED).await;
@@ -340,17 +334,9 @@ fn a_lab_on_the_first_screen_works_before_the_page_and_keeps_its_run() {
     });
 }
 
-/// A script that holds all WebAssembly back until `release` is called.
-const HOLD_WASM: &str = "const realFetch = window.fetch;
-    const released = new Promise(resolve => window.release = resolve);
-    window.fetch = async (url, options) => {
-        if (String(url).endsWith('.wasm')) await released;
-        return realFetch(url, options);
-    };";
-
 #[test]
 fn a_loading_lab_says_so_and_keeps_a_slider_that_was_moved_early() {
-    browser().with_script(HOLD_WASM).run_test(|session| async move {
+    browser().with_script(hold_fetches(r"\.wasm$")).run_test(|session| async move {
         // Only a lab that is the whole page announces that it's loading.
         for (page, role) in [("/", ":not([role])"), ("/lab/quorum/", "[role=status]")] {
             session.goto(&session.url(page)).await;

@@ -54,6 +54,20 @@ const PENDING_LABS: &str = ".lab-mount:not([data-ready], .deeper:not([open]) *)"
 pub const MOCK_CLIPBOARD: &str = "window.copied = [];
     Object.defineProperty(navigator, 'clipboard', { value: { writeText: async text => { copied.push(text); } } });";
 
+/// Returns a script that holds fetches back until the page calls `release()`. `pattern` is a
+/// JavaScript regular expression for their URLs.
+pub fn hold_fetches(pattern: &str) -> &'static str {
+    format!(
+        "const realFetch = window.fetch;
+        const released = new Promise(resolve => window.release = resolve);
+        window.fetch = async (url, options) => {{
+            if (/{pattern}/.test(url)) await released;
+            return realFetch(url, options);
+        }};"
+    )
+    .leak()
+}
+
 /// Returns a builder with the defaults: Chromium with JavaScript, and the site served at the root.
 pub fn browser() -> SessionBuilder {
     SessionBuilder {
