@@ -130,7 +130,7 @@ impl<T> LoadState<T> {
         match self {
             Self::Ready(value) => render(value),
             // As a live region, this would be spoken after the content had replaced it.
-            Self::Loading => view! { <p class="muted">"Loading…"</p> }.into_any(),
+            Self::Loading => view! { <p class="muted loading">"Loading…"</p> }.into_any(),
             Self::Failed(error) => error.notice("this content"),
         }
     }

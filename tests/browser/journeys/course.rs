@@ -4,7 +4,7 @@ use fantoccini::key::Key;
 use serde_json::json;
 
 use crate::support::action_budget::ActionBudget;
-use crate::support::session::{MOCK_CLIPBOARD, Session, browser};
+use crate::support::session::{MOCK_CLIPBOARD, Session, browser, hold_fetches};
 
 /// An expression for the slide's position, as in `2 of 14`.
 const POSITION: &str = "document.querySelector('.presenter-position')?.textContent";
@@ -84,6 +84,20 @@ fn the_first_click_after_typing_a_note_copies_the_link() {
         session.execute("scrollTo(0, 0)").await;
         session.click("[data-command=copy-link]").await;
         session.wait_until("the link has the note", "copied[0]?.includes('pstairs')").await;
+    });
+}
+
+#[test]
+fn a_course_that_is_loading_keeps_the_rest_of_the_page_below_the_fold() {
+    browser().with_script(hold_fetches("courses-")).run_test(|session| async move {
+        session.set_viewport(360, 740).await;
+        session.open("/group/#course=1/eight-weeks/5f3a9c/2099-01-01/end").await;
+        session.wait_for_text(".group-screen", "Loading").await;
+        let bottom = "document.querySelector('.group-screen').getBoundingClientRect().bottom";
+        session.expect("the course's place is kept", &format!("{bottom} >= innerHeight")).await;
+
+        session.execute("release()").await;
+        session.wait_for_text(".group-head", "Week 1 of 8").await;
     });
 }
 

@@ -2,7 +2,7 @@
 
 use crate::extended::study::wait_until_stored;
 use crate::support::action_budget::ActionBudget;
-use crate::support::session::{Session, browser};
+use crate::support::session::{Session, browser, hold_fetches};
 use crate::support::sweep::RECORD_LAYOUT_SHIFTS;
 
 async fn wait_for_recent(session: &Session, count: usize) {
@@ -101,6 +101,26 @@ fn first_task_of_a_three_week_plan_starts_within_five_actions() {
             .await;
         session.click(".card-link [href='plan/']").await;
         session.wait_for_text(".plan-days", "Mock interview").await;
+    });
+}
+
+#[test]
+fn nothing_moves_when_a_slow_plan_arrives() {
+    let script = format!("{RECORD_LAYOUT_SHIFTS}\n{}", hold_fetches("curriculum-")).leak();
+    browser().with_script(script).run_test(|session| async move {
+        session.set_viewport(360, 740).await;
+        session.open("/practice/").await;
+        session.click("[data-command=make-plan]").await;
+        wait_until_stored(&session, "minutes").await;
+
+        session.reload().await;
+        session.wait_for_text(".plan", "Loading").await;
+        session.wait_for_paint().await;
+        session.execute("release()").await;
+        session.find(".plan-tasks").await;
+        session.wait_for_paint().await;
+        let shifts = session.eval_strings("shifts").await;
+        assert!(shifts.is_empty(), "{shifts:#?}");
     });
 }
 
