@@ -73,17 +73,27 @@ fn send_one_adapted_meeting(width: u32, height: u32) {
 
 #[test]
 fn the_first_click_after_typing_a_note_copies_the_link() {
-    browser().with_script(MOCK_CLIPBOARD).run_test(|session| async move {
-        session.set_viewport(1366, 650).await;
+    copy_link_after_typing("group-note", "Upstairs");
+}
+
+#[test]
+fn the_first_click_after_typing_a_long_title_copies_the_link() {
+    copy_link_after_typing("title", " and a title that is long enough to wrap, held Upstairs");
+}
+
+/// Types `text`, which ends with "Upstairs," and clicks Copy link with the header in view.
+fn copy_link_after_typing(field: &'static str, text: &'static str) {
+    browser().with_script(MOCK_CLIPBOARD).run_test(move |session| async move {
+        session.set_viewport(375, 553).await;
         session.open("/group/").await;
         let week = ".course-offer:not(.is-other) [data-meeting=sharding]";
         session.click(&format!("{week} > summary")).await;
         session.click(&format!("{week} [data-command=alone]")).await;
 
-        session.find("[data-set=group-note]").await.send_keys("Upstairs").await.unwrap();
+        session.find(&format!("[data-set={field}]")).await.send_keys(text).await.unwrap();
         session.execute("scrollTo(0, 0)").await;
         session.click("[data-command=copy-link]").await;
-        session.wait_until("the link has the note", "copied[0]?.includes('pstairs')").await;
+        session.wait_until("the link has the text", "copied[0]?.includes('pstairs')").await;
     });
 }
 
