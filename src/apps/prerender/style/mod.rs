@@ -45,9 +45,9 @@ impl Styles {
         Ok(Self { fonts, link })
     }
 
-    /// Returns the font loader and the link to the stylesheet.
+    /// Returns the font loader, the link to the stylesheet, and the links that preload icons.
     pub fn html(&self) -> Markup {
-        maud::html! { (self.fonts.loader_html()) (self.link) }
+        maud::html! { (self.fonts.loader_html()) (self.link) (icons::preload_links()) }
     }
 
     /// Returns plain font rules and the link, for a page that doesn't run the app.
@@ -174,7 +174,7 @@ mod tests {
         let css = fs::read_to_string(dir.join(&names[0])).unwrap();
         assert!(css.find(".isolation{").unwrap() < css.find(".book-chapter").unwrap());
         for page in [styles.html(), styles.static_html()].map(Markup::into_string) {
-            assert_eq!(page.matches("<link ").count(), 1, "{page}");
+            assert_eq!(page.matches("rel=\"stylesheet\"").count(), 1, "{page}");
             assert!(page.contains(&digest::sha256(css.as_bytes())));
         }
         fs::remove_dir_all(dir).unwrap();
