@@ -69,12 +69,13 @@ fn lab_stylesheets_are_named_after_labs() {
     }
 }
 
+fn without_comments(sheet: &str) -> String {
+    sheet.split("*/").map(|text| text.split_once("/*").map_or(text, |(code, _)| code)).collect()
+}
+
 /// Returns the selector lists of a stylesheet's rules, including nested rules.
 fn selectors(sheet: &str) -> Vec<String> {
-    let code: String = sheet
-        .split("*/")
-        .map(|text| text.split_once("/*").map_or(text, |(code, _)| code))
-        .collect();
+    let code = without_comments(sheet);
     let preludes = code.split_inclusive([';', '{', '}']).filter_map(|text| text.strip_suffix('{'));
     preludes.map(str::trim).filter(|prelude| !prelude.starts_with('@')).map(String::from).collect()
 }
@@ -139,6 +140,102 @@ fn planted_repeated_classes_are_found() {
         "/* .a.a { */ .a { top: 0; }",
     ] {
         assert!(!has_repeat(sheet), "{sheet}");
+    }
+}
+
+/// The elements and classes that the kit styles as controls.
+const CONTROLS: [&str; 12] = [
+    "button",
+    "input",
+    "select",
+    "textarea",
+    ".button",
+    ".primary",
+    ".quiet",
+    ".link-button",
+    ".row-button",
+    ".labeled-menu",
+    ".segmented",
+    ".tabs",
+];
+/// The prefixes of the properties that give a control its look, as opposed to its size and place.
+const LOOK_PROPERTIES: [&str; 4] = ["background", "border", "box-shadow", "color"];
+
+/// Returns the last compound of each selector in a list, such as `b` and `d` in `a > b, c d`.
+fn subjects(list: &str) -> Vec<&str> {
+    let mut depth = 0;
+    let is_outer_space = |character: char| {
+        depth += i32::from(character == '(') - i32::from(character == ')');
+        depth == 0 && character.is_whitespace()
+    };
+
+    let mut compounds = Vec::from_iter(list.trim().split(is_outer_space));
+    let last = compounds.pop();
+    compounds.into_iter().filter_map(|compound| compound.strip_suffix(',')).chain(last).collect()
+}
+
+/// Returns whether a compound selector names a control, other than in `:has()` or `:not()`.
+fn is_control(compound: &str) -> bool {
+    let ends = [":has(", ":not("].into_iter().filter_map(|pseudo| compound.find(pseudo));
+    let positive = &compound[..ends.min().unwrap_or(compound.len())];
+
+    let separated = positive.replace('.', " .");
+    separated.split([' ', ',', '(', ')', '[', ':']).any(|name| CONTROLS.contains(&name))
+}
+
+/// Returns each declaration of a stylesheet that changes the look of a control.
+fn restyled_controls(sheet: &str) -> Vec<String> {
+    let code = without_comments(sheet);
+    let mut enclosing = Vec::new();
+    let mut found = Vec::new();
+
+    for text in code.split_inclusive([';', '{', '}']).map(str::trim) {
+        if let Some(prelude) = text.strip_suffix('{') {
+            enclosing.push(prelude);
+        } else if text.ends_with('}') {
+            enclosing.pop();
+        } else if LOOK_PROPERTIES.iter().any(|property| text.starts_with(property)) {
+            let list = enclosing.iter().rfind(|prelude| !prelude.starts_with(['@', '&']));
+            let list = list.filter(|list| subjects(list).into_iter().any(is_control));
+            found.extend(list.map(|list| format!("{list}{{ {text} }}")));
+        }
+    }
+    found
+}
+
+/// A page sizes and places a control. If it needs another look, add a variant to the kit.
+#[test]
+fn only_the_kit_gives_a_control_its_look() {
+    // Controls also look different before they work, and on paper.
+    let exempt_dirs = ["kit", "base", "print"];
+
+    for path in stylesheets() {
+        let dir = path.parent().unwrap();
+        if !exempt_dirs.iter().any(|exempt| dir.ends_with(exempt)) {
+            let restyled = restyled_controls(&fs::read_to_string(&path).unwrap());
+            assert!(restyled.is_empty(), "{}: {restyled:#?}", path.display());
+        }
+    }
+}
+
+#[test]
+fn planted_restyled_controls_are_found() {
+    for sheet in [
+        ".a > button { color: red; }",
+        "p, .a .primary:hover { top: 0; border-radius: 0; }",
+        ".a :is(select, p) { background: none; }",
+        "@media print { .a { a.button { &:hover { color: red; } } } }",
+    ] {
+        assert_eq!(restyled_controls(sheet).len(), 1, "{sheet}");
+    }
+    for sheet in [
+        ".a > button { width: 100%; padding: 0; }",
+        "button > small { color: red; }",
+        ".a:has(> button) { color: red; }",
+        ".button-row { color: red; }",
+        "button { top: 0; } p { color: red; }",
+    ] {
+        assert!(restyled_controls(sheet).is_empty(), "{sheet}");
     }
 }
 

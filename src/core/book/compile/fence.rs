@@ -183,8 +183,8 @@ impl<'a> Renderer<'_, 'a, '_> {
         self.html.push_str(&format!(
             "<div class=\"listing\"><p class=\"listing-title\">\
              <span translate=\"no\">{name}</span><span role=\"status\"></span>\
-             <button type=\"button\" class=\"needs-wasm\" data-command=\"copy-listing\" \
-             aria-label=\"Copy {name}\">Copy</button></p>{code}</div>\n"
+             <button type=\"button\" class=\"link-button needs-wasm\" \
+             data-command=\"copy-listing\" aria-label=\"Copy {name}\">Copy</button></p>{code}</div>\n"
         ));
     }
 

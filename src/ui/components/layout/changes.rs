@@ -318,7 +318,7 @@ impl Changes {
 
         view! {
             <li>
-                <button type="button" class="quiet" on:click=show>
+                <button type="button" class="row-button" on:click=show>
                     {self.describe(change)}
                     <small>{earlier.map(|value| format!(" was {value}"))}</small>
                 </button>

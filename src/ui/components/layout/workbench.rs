@@ -120,7 +120,7 @@ pub(super) fn Workbench(
             <div class="lab-column">
                 <HydrationBoundary>
                     {way_back} <Notices playback /> {move || note_leads.get().then(note)}
-                    <ControlGroup class="lab-scenario" label="Run">
+                    <ControlGroup class="menu-heading lab-scenario" label="Run">
                         <ScenarioMenu guide />
                         {changes.summary()}
                     </ControlGroup> <Instructions guide />

@@ -147,7 +147,7 @@ fn row(results: Results, index: usize, verdict: &Verdict) -> AnyView {
     let is_selected = move || (results.selected.get() == Some(index)).to_string();
     let select = move |_| results.selected.set(Some(index));
     view! {
-        <button type="button" aria-pressed=is_selected on:click=select>
+        <button type="button" class="row-button" aria-pressed=is_selected on:click=select>
             {cells}
         </button>
     }
