@@ -199,15 +199,38 @@ fn raft_shows_a_successful_write_within_six_actions() {
 }
 
 #[test]
-fn the_scroll_cue_stays_clear_of_the_controls() {
+fn a_shadow_shows_that_there_is_more_below() {
     browser().run_test(|session| async move {
         session.set_viewport(375, 553).await;
-        open_step(&session, 1).await;
+        session.open("/lab/quorum/").await;
 
-        let is_clear = "(lesson => parseFloat(getComputedStyle(lesson, '::after').width) \
-            <= parseFloat(getComputedStyle(lesson).paddingRight))\
-            (document.querySelector('.lesson'))";
-        session.expect("the cue fits in the gutter", is_clear).await;
+        let shadow = "getComputedStyle(document.querySelector('.lab-layout'), '::after')";
+        session.wait_until("the shadow shows", &format!("{shadow}.opacity === '1'")).await;
+        session.expect("taps go through it", &format!("{shadow}.pointerEvents === 'none'")).await;
+
+        session.execute("scrollTo(0, document.body.scrollHeight)").await;
+        session.wait_until("it is gone at the end", &format!("{shadow}.opacity < 0.05")).await;
+    });
+}
+
+#[test]
+fn on_a_laptop_the_question_stays_and_the_feedback_goes_below_the_answers() {
+    browser().run_test(|session| async move {
+        session.set_viewport(1366, 650).await;
+        open_step(&session, 2).await;
+        session.click(".lesson-answers button").await;
+        session.wait_for_text(PASSAGE, "Not quite.").await;
+
+        let question = "document.querySelector('.lesson-passages > :first-child')";
+        let is_visible = format!("getComputedStyle({question}).visibility === 'visible'");
+        session.expect("the question stays", &is_visible).await;
+
+        let feedback = format!("document.querySelector('{PASSAGE}').getBoundingClientRect()");
+        let answers = "document.querySelector('.lesson-answers').getBoundingClientRect()";
+        let column = "document.querySelector('.lab-column').getBoundingClientRect()";
+        let is_below = format!("{feedback}.top >= {answers}.bottom");
+        session.expect("the feedback is below the answers", &is_below).await;
+        session.expect("it is all in view", &format!("{feedback}.bottom <= {column}.bottom")).await;
     });
 }
 

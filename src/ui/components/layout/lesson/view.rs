@@ -493,7 +493,7 @@ fn navigation(place: &Place, index: usize, progress: Progress) -> AnyView {
             <button
                 type="button"
                 data-command="previous-step"
-                hidden=is_first
+                disabled=is_first
                 on:click=open(index.saturating_sub(1))
             >
                 "Back"
@@ -574,5 +574,5 @@ fn further_reading(place: &Place) -> AnyView {
             {experiments.collect_view()}
         </div>
     };
-    (links, next_link(place)).into_any()
+    (next_link(place), links).into_any()
 }
