@@ -67,9 +67,10 @@ fn shortcuts(chapter: &Chapter) -> Html {
     let labs = chapter.labs().len();
     let core = chapter.questions.iter().filter(|question| question.kind == QuestionKind::Core);
     html! {
+        // The spaces separate the links in a reader view.
         p.chapter-shortcuts {
-            @if labs > 0 { a href={ (page) "#" (HUB_ID) } { (pluralize(labs, "lab")) } }
-            a href={ (page) "#questions" } { (pluralize(core.count(), "core question")) }
+            @if labs > 0 { a href={ (page) "#" (HUB_ID) } { (pluralize(labs, "lab")) } " " }
+            a href={ (page) "#questions" } { (pluralize(core.count(), "core question")) } " "
             a href={ (page) "#" (Chapter::SUMMARY_ID) } { "At a glance" }
         }
     }
