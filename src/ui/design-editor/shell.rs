@@ -1,8 +1,9 @@
 //! The editor's layout: a title row, the diagram, and a side panel.
 
 use hb_components::dom::browser;
-use hb_components::draw::shape::html_shape;
+use hb_components::draw::shape::{Shape, html_shape};
 use hb_components::hydrate::control_group::ControlGroup;
+use hb_components::kit::icon::Icon;
 use hb_components::kit::tabs::index_after;
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
@@ -64,14 +65,15 @@ pub fn view(editor: Editor, slots: Slots) -> AnyView {
     html_shape! {
         <section class="lab editor" aria-labelledby="editor-title">
             <header class="editor-head">
+                {back_link()}
                 {heading(editor)}
                 {controls("row editor-tools", "Edit", toolbar::view(editor))}
+                {brief_button(editor)}
                 {controls("editor-share", "Share", slots.share)}
                 {controls("editor-run", "Run", slots.run)}
             </header>
             <div class="editor-banner">{slots.banner}</div>
             <div class="editor-headline">{slots.headline}</div>
-            {intro(editor)}
             <div class="editor-stage" role="group" aria-label="Diagram">
                 {diagram::view(editor)}
             </div>
@@ -107,6 +109,18 @@ fn controls(class: &'static str, label: &'static str, content: AnyView) -> AnyVi
     .into_any()
 }
 
+/// Renders the way out for a phone, which has no room for the site's header.
+fn back_link() -> Shape {
+    html_shape! {
+        <a
+            class="lab-back button quiet"
+            data-icon={Icon::ChevronLeft.name()}
+            href="design/"
+            aria-label="All designs"
+        ></a>
+    }
+}
+
 /// Renders the title and, in a challenge, the current stage.
 fn heading(editor: Editor) -> AnyView {
     let title = editor
@@ -135,23 +149,18 @@ fn heading(editor: Editor) -> AnyView {
     .into_any()
 }
 
-/// The start of the stage's brief, for screens on which the Brief tab is below the diagram.
-fn intro(editor: Editor) -> Option<AnyView> {
-    let challenge = editor.challenge()?;
-    let text = move || challenge.stages.get(editor.stage.get()).map(|stage| stage.brief.clone());
+/// Renders a shortcut to a challenge's brief, for screens on which the tabs are below the diagram.
+fn brief_button(editor: Editor) -> Option<AnyView> {
+    editor.challenge()?;
     let open = move |_| {
         editor.show(Tab::Brief);
         browser::focus_selector("#brief-tab");
     };
 
     let button = view! {
-        <div class="rows editor-intro needs-wasm">
-            <button type="button" on:click=open>
-                <span>{text}</span>
-                " "
-                <strong>"Read the brief"</strong>
-            </button>
-        </div>
+        <button type="button" class="link-button editor-brief needs-wasm" on:click=open>
+            "Brief"
+        </button>
     };
     Some(button.into_any())
 }

@@ -69,6 +69,42 @@ fn a_new_reader_passes_the_first_stage_on_a_phone() {
 }
 
 #[test]
+fn a_phone_opens_with_the_whole_design_in_view() {
+    browser().run_test(|session| async move {
+        for (width, height) in [(390, 664), (844, 340)] {
+            session.set_viewport(width, height).await;
+            session.open("/design/url-shortener/").await;
+            session.find(RUN).await;
+            for component in ["web", "links", "clicks"] {
+                expect_within_reach(&session, &format!("[data-component={component}]")).await;
+            }
+
+            session.click(".editor-brief").await;
+            expect_within_reach(&session, "#brief-tab:focus").await;
+            session.click(".lab-back").await;
+            session.find(".design-index").await;
+        }
+    });
+}
+
+#[test]
+fn the_tabs_hold_still_when_the_debrief_opens() {
+    let position = "(({ x, y }) => [x, y].map(Math.round))(
+        document.querySelector('#debrief-tab').getBoundingClientRect())";
+
+    browser().run_test(|session| async move {
+        session.set_viewport(1366, 650).await;
+        session.open(CHALLENGE).await;
+        session.find(RUN).await;
+        let before = session.eval(position).await;
+
+        session.click("#debrief-tab").await;
+        session.find("html[data-debriefing]").await;
+        assert_eq!(session.eval(position).await, before);
+    });
+}
+
+#[test]
 fn pressing_beside_a_connections_line_selects_it() {
     let press = "const wire = document.querySelector('.architecture-wire[data-from=booking]');
         const point = wire.getPointAtLength(0.2 * wire.getTotalLength())

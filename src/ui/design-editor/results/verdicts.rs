@@ -182,7 +182,7 @@ fn evidence(results: Results, timeline: Timeline) -> Option<Shape> {
         <section class="failure-evidence">
             <div aria-live="polite">
                 <h2>{evidence.title}</h2>
-                <p>{evidence.explanation}</p>
+                {paragraphs(&evidence.explanation)}
             </div>
             {figure}
             {advice}
