@@ -174,7 +174,7 @@ impl Filter {
     }
 }
 
-/// An event in the list below the player.
+/// An event in the player's list.
 #[derive(Clone)]
 struct Row {
     lane: usize,
@@ -243,17 +243,19 @@ fn event_list(
         .map(|(lane, name)| view! { <option value=lane>{format!("Only {name}")}</option> })
         .collect_view();
     view! {
-        <label class="code-filter">
-            "Events and logs" <select data-set="filter" on:change=on_change>
-                <option value="">"All"</option>
-                <option value=LOGS_ONLY>"Only console.log"</option>
-                {lanes}
-            </select>
-        </label>
-        <div class="code-events" role="group" aria-label="Events" tabindex="0">
-            <ol role="list">
-                <For each=shown key=|index| *index children=row />
-            </ol>
+        <div class="code-log">
+            <label class="code-filter">
+                "Events and logs" <select data-set="filter" on:change=on_change>
+                    <option value="">"All"</option>
+                    <option value=LOGS_ONLY>"Only console.log"</option>
+                    {lanes}
+                </select>
+            </label>
+            <div class="code-events" role="group" aria-label="Events" tabindex="0">
+                <ol role="list">
+                    <For each=shown key=|index| *index children=row />
+                </ol>
+            </div>
         </div>
     }
 }

@@ -2,6 +2,7 @@
 
 use serde_json::json;
 
+use crate::journeys::design_editor::expect_within_reach;
 use crate::support::session::{Session, browser};
 
 const EDITOR: &str = "document.querySelector('code-editor')";
@@ -69,6 +70,19 @@ fn a_stage_is_failed_replayed_and_passed_on_a_phone() {
         expect_code(&session, "the second stage has the edit", "// mine ").await;
         expect_code(&session, "it continues the first", ECHO).await;
         session.find("[data-stage='1'].is-passed").await;
+    });
+}
+
+#[test]
+fn a_laptop_shows_a_failure_with_its_logs_and_checks() {
+    browser().run_test(|session| async move {
+        session.set_viewport(1366, 650).await;
+        open(&session, "/code/echo/").await;
+        run(&session, "should be \"hello 3\"").await;
+
+        for selector in [VERDICT, ".code-replay .scrubber", ".is-log", "[data-icon=cross]"] {
+            expect_within_reach(&session, &format!(".code-outcome {selector}")).await;
+        }
     });
 }
 
