@@ -48,7 +48,7 @@ pub const TABS: [Tab; 4] = [
         lab: "hash-ring",
         run: "scenario=one-point;at=end",
         controls: &["scheme"],
-        prompt: "Add a server and see which keys move. Then try Modulo.",
+        prompt: "Select the scheme that moves the most keys when Server D joins.",
         goal: ("moved-permille", (600, 1_000)),
         success: "Done. One server changed, and most of the keys moved.",
     },

@@ -128,11 +128,7 @@ impl RenderCache {
     fn render_home_figures(&self, book: &mut Book) -> Result<()> {
         for tab in &home::TABS {
             let mut figure = tab.figure();
-            let config = Figure {
-                goal: Some(tab.goal()),
-                shows_only_listed: false,
-                ..text::figure_config(&figure)
-            };
+            let config = Figure { goal: Some(tab.goal()), ..text::figure_config(&figure) };
             self.render_figure_as(&mut figure, config.clone(), "")?;
             let html = text::live_figure(&figure, &config).into_string();
             book.home_figures.push(page(tab.lab, tab.title, "", html));
