@@ -34,7 +34,7 @@ pub fn HomePage() -> impl IntoView {
     view! {
         <div class="home">
             <div class="hero">
-                <div>
+                <div class="home-start">
                     <h1 tabindex="-1">"Learn distributed systems by breaking them"</h1>
                     <p class="lead">
                         "A free textbook where you skew the clocks, crash the leader, and see what \
@@ -43,7 +43,7 @@ pub fn HomePage() -> impl IntoView {
                     <HydrationBoundary>
                         <ContinueReading />
                     </HydrationBoundary>
-                    <p class="home-actions row">
+                    <p class="home-actions">
                         <a class="button primary" href=first_chapter>
                             "Start reading"
                         </a>
