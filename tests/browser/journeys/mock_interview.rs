@@ -90,6 +90,7 @@ fn a_short_interview_ends_with_a_debrief_and_cards_to_review() {
         session.wait_until("the result is in view", &format!("{bottom} < innerHeight")).await;
         session.find(".mock-fixes li:nth-child(3):last-child").await;
         session.find(".mock-fixes a[href^='walkthrough/ticket-sale/#']").await;
+        session.find(":last-child > .next-aside[href='walkthrough/ticket-sale/']").await;
         session.find(".mock-compare .architecture").await;
         session.find(".mock-compare a[href^='design/']").await;
 
@@ -98,6 +99,36 @@ fn a_short_interview_ends_with_a_debrief_and_cards_to_review() {
         session.back().await;
         session.wait_for_text(".mock-verdict", "A mid-level answer").await;
     });
+}
+
+#[test]
+fn the_next_button_stays_in_place_when_the_whiteboard_comes_and_goes() {
+    let position = "(({ x, y }) => [x, y])(
+        document.querySelector('[data-command=next-phase]').getBoundingClientRect())";
+
+    for (width, height) in [(1366, 650), (390, 664)] {
+        browser().run_test(move |session| async move {
+            // `Session::click` would scroll first.
+            let press = async |command: &str, phase: &str| {
+                let before = session.eval(position).await;
+                let click = format!("document.querySelector('[data-command={command}]').click()");
+                session.execute(&click).await;
+                session.find(&format!(".mock[data-phase='{phase}'] .interviewer:focus")).await;
+                assert_eq!(session.eval(position).await, before, "{phase} at {width} px");
+            };
+
+            session.set_viewport(width, height).await;
+            start(&session).await;
+            session.find(".mock .interviewer:focus").await;
+            for phase in ["Requirements", "Estimates", "API and data", "Design"] {
+                press("next-phase", phase).await;
+            }
+            press("previous-phase", "API and data").await;
+
+            session.execute("scrollTo(0, 0)").await;
+            press("next-phase", "Design").await;
+        });
+    }
 }
 
 #[test]

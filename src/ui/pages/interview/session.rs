@@ -29,17 +29,10 @@ pub fn view(mock: Mock) -> AnyView {
     let asked = Memo::new(move |_| follow_ups::asked(mock));
     let next_question = Memo::new(move |_| follow_ups::next(mock, &asked.read()));
 
-    Effect::new(move |_| {
+    Effect::new(move |previous: Option<()>| {
+        index.track();
         asked.track();
-        let has_board = phase().has_whiteboard();
-        window().scroll_to_with_x_and_y(0.0, 0.0);
-        request_animation_frame(move || {
-            if has_board {
-                browser::scroll_to_id("interview");
-                browser::query_all(".mock-panel").iter().for_each(|panel| panel.set_scroll_top(0));
-            }
-            browser::focus_selector(".mock .interviewer");
-        });
+        request_animation_frame(move || show_question(previous.is_none()));
     });
 
     let back = move |_| mock.set(Field::Phase, &index.get().saturating_sub(1).to_string());
@@ -100,6 +93,20 @@ pub fn view(mock: Mock) -> AnyView {
         </div>
     }
     .into_any()
+}
+
+/// Scrolls back to the interviewer's question, and focuses it.
+fn show_question(is_opening: bool) {
+    let Some(interview) = document().get_element_by_id("interview") else { return };
+
+    // The whiteboard needs the whole window, so the site's header scrolls away at the start. If the
+    // reader has brought the header back, hiding it again would move the button that they pressed.
+    if is_opening || interview.get_bounding_client_rect().top() < 0.0 {
+        interview.scroll_into_view();
+    }
+
+    browser::query_all(".mock-panel").iter().for_each(|panel| panel.set_scroll_top(0));
+    browser::focus_selector(".mock .interviewer");
 }
 
 /// Moves from the phase at `index` to the next one, or else to the next question or the debrief.
