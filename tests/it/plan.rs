@@ -383,7 +383,16 @@ fn a_miss_during_the_day_starts_the_next_one() {
 }
 
 #[test]
-fn after_a_mock_interview_next_teaches_the_missed_point_with_or_without_a_plan() {
+fn a_mock_interview_leaves_its_misses_to_the_debrief() {
+    let debrief = "interview/?problem=payments#";
+    for doc in [Document::default(), goal(21, "senior", 30)] {
+        let missed = miss(&doc, "design/payments/level-1");
+        assert_eq!(next(&missed, debrief), next(&doc, debrief));
+    }
+}
+
+#[test]
+fn after_a_practice_page_next_teaches_a_missed_point_with_or_without_a_plan() {
     let cards = || BOOK.curriculum.catalog.cards();
     let (section, card) = cards()
         .find(|(section, card)| {
@@ -393,7 +402,7 @@ fn after_a_mock_interview_next_teaches_the_missed_point_with_or_without_a_plan()
 
     for doc in [Document::default(), goal(21, "senior", 30)] {
         let doc = miss(&miss(&doc, &card.key), "design/payments/level-1");
-        let link = describe(&next(&doc, "interview/?problem=payments#").unwrap());
+        let link = describe(&next(&doc, "problems/#").unwrap());
         assert_eq!(link.label, "Next, because you missed part of a mock interview");
         let task = Task { url: link.url.clone(), ..today(&goal(21, "senior", 30), 0).remove(0) };
         assert!(teaches(&task, &section.chapter), "{link:?}");
@@ -401,7 +410,7 @@ fn after_a_mock_interview_next_teaches_the_missed_point_with_or_without_a_plan()
         // Moving on from it finishes it.
         let after = next(&doc, &link.url).unwrap();
         let doc = move_on(doc, &after);
-        let link = describe(&next(&doc, "interview/?problem=payments#").unwrap());
+        let link = describe(&next(&doc, "problems/#").unwrap());
         assert_eq!(link.url, "walkthrough/payments/?from=practice#levels");
     }
 }

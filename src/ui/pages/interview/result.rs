@@ -22,12 +22,12 @@ pub fn view(mock: Mock) -> AnyView {
     let slug = mock.slug();
     let scores = debrief::with(mock, |debrief| scores(mock, debrief));
     let fixes = fix_list(mock, debrief::with(mock, |debrief| debrief.fixes()));
+    let has_fixes = fixes.is_some();
     let worked_design =
         NextActivity::new("Next", "Read the worked design", &worked_design_url(&slug));
 
     view! {
         <div class="mock-result">{scores}{fixes}</div>
-        <NextLink fallback=worked_design />
         <div class="mock-reading">
             <h2>"Your work beside the worked design"</h2>
             {compare_phases(mock)}
@@ -40,6 +40,7 @@ pub fn view(mock: Mock) -> AnyView {
                 "Try again"
             </a>
         </p>
+        <NextLink fallback=worked_design is_secondary=has_fixes />
     }
     .into_any()
 }

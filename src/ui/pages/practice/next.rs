@@ -9,7 +9,7 @@ use leptos_router::hooks::use_location;
 use super::plan::Plan;
 use super::plan::teaching::Teachings;
 use crate::library::{Library, LoadState};
-use crate::{flashcards, group, interview, problems, question_drill};
+use crate::{flashcards, group, problems, question_drill};
 use hb_book::{Contents, Curriculum};
 use hb_components::dom::browser;
 use hb_components::site::next_activity::{self, LINK_SELECTOR, NextActivity};
@@ -19,9 +19,10 @@ use hb_study::{Activity, Document, LocalTime, Next, Source};
 /// The attribute on the root element while the reader's task ends before the page does.
 const STOPS_EARLY_ATTR: &str = "data-stops-early";
 
-/// The starts of the URLs of the pages that ask questions and don't teach their answers.
-const PRACTICE_PAGES: [&str; 5] =
-    [question_drill::URL, problems::URL, interview::URL, flashcards::URL, "question/"];
+/// The starts of the URLs of the pages that ask questions and don't teach their answers. A mock
+/// interview isn't one of them, because its debrief has its own list of what to fix.
+const PRACTICE_PAGES: [&str; 4] =
+    [question_drill::URL, problems::URL, flashcards::URL, "question/"];
 /// How long a miss is fresh enough to come before the plan, in milliseconds.
 const FRESH_MISS_MS: u64 = 30 * 60_000;
 
