@@ -6,6 +6,7 @@
 use gloo_events::EventListener;
 use hb_book::Contents;
 use hb_components::dom::browser;
+use hb_components::dom::release::{LoadFailure, is_signed_out};
 use hb_components::site::navigation::notify_when_ready;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -110,6 +111,12 @@ fn OfflineReading() -> impl IntoView {
 
     // A memo, so that screen readers don't repeat the message after every batch.
     let message = Memo::new(move |_| state.read().message());
+    let needs_sign_in = Memo::new(move |_| state.get() == State::SignedOut);
+    let sign_in_notice = move || {
+        let notice = || LoadFailure::SignedOut.notice("the rest of the book", || {});
+        needs_sign_in.get().then(notice)
+    };
+
     let toggle = move |_| match state.get() {
         State::Complete => {}
         State::Downloading => download.run(Command::Cancel, State::Canceled),
@@ -120,7 +127,7 @@ fn OfflineReading() -> impl IntoView {
     let label = move || match state.get() {
         State::Complete => "Downloaded".to_owned(),
         State::Downloading => "Cancel download".to_owned(),
-        State::Canceled | State::Failed(_) => "Resume download".to_owned(),
+        State::Canceled | State::SignedOut | State::Failed(_) => "Resume download".to_owned(),
         _ => format!("Download the book ({} MB)", megabytes(progress.get().remaining())),
     };
     let summary = move || {
@@ -160,6 +167,7 @@ fn OfflineReading() -> impl IntoView {
                 </button>
             </div>
             <p role="status">{move || message.get()}</p>
+            {sign_in_notice}
             <p class="note" hidden=move || progress.get().total == 0>
                 "You can keep reading in this tab during the download, which is usually smaller \
                  than the space that it takes on your device. Saved files update when a new \
@@ -208,9 +216,25 @@ impl BookDownload {
         });
     }
 
-    /// Moves to the next state. The worker saves one batch per command, so this asks for the next.
+    /// Shows the worker's progress, and stops a download that is failing because a sign-in expired.
     fn on_reply(self, reply: Reply) {
+        let has_stalled = reply.progress.saved == self.progress.get_untracked().saved;
+        let is_failing =
+            reply.command == Command::Download && (has_stalled || reply.error.is_some());
         self.progress.set(reply.progress);
+
+        spawn_local(async move {
+            if is_failing && is_signed_out().await {
+                // Canceling makes the worker forget the files that it skipped.
+                self.run(Command::Cancel, State::SignedOut);
+            } else {
+                self.advance(reply);
+            }
+        });
+    }
+
+    /// Moves to the next state. The worker saves one batch per command, so this asks for the next.
+    fn advance(self, reply: Reply) {
         let state = match (self.state.get_untracked(), reply.error) {
             (_, Some(error)) => State::Failed(error),
             _ if reply.progress.remaining() == 0 => State::Complete,
@@ -307,6 +331,7 @@ enum State {
     Idle,
     Downloading,
     Canceled,
+    SignedOut,
     Failed(DownloadError),
     Complete,
     Removed,
@@ -316,7 +341,7 @@ impl State {
     fn message(&self) -> String {
         let message = match self {
             Self::Checking => "Checking saved files…",
-            Self::Unavailable | Self::Idle => "",
+            Self::Unavailable | Self::Idle | Self::SignedOut => "",
             Self::Downloading => "Downloading…",
             Self::Canceled => "Download canceled. The files downloaded so far are still saved.",
             Self::Failed(DownloadError::Network) => {
@@ -345,8 +370,8 @@ fn skipped_message(paths: &[String]) -> String {
     }
     format!(
         "The server didn’t send the right file for {names}. Everything else is saved. If the site \
-         is updating or needs you to sign in, try again in a few minutes. If this keeps \
-         happening, the site’s host is changing its files."
+         is updating, try again in a few minutes. If this keeps happening, the site’s host is \
+         changing its files."
     )
 }
 

@@ -204,6 +204,32 @@ fn saved_page_gives_way_to_sign_in_page() {
 }
 
 #[test]
+fn download_stops_when_the_sign_in_expires_and_resumes_after_it() {
+    let server = TestServer::new("/");
+    offline_browser(server.url).run_test(|session| async move {
+        let sign_in_page = HeaderValue::from_static(site::fresh_origin("/"));
+        for status in [StatusCode::FOUND, StatusCode::UNAUTHORIZED, StatusCode::FORBIDDEN] {
+            session.open("/offline/").await;
+            offline::wait_until_saved(&session).await;
+            session.find(offline::DOWNLOAD).await;
+
+            let location = sign_in_page.clone();
+            server.set_fault(move |_, response| {
+                captive_portal(response);
+                *response.status_mut() = status;
+                response.headers_mut().insert(LOCATION, location.clone());
+            });
+            session.click(offline::DOWNLOAD).await;
+            session.wait_for_text(".offline .load-failure", "your sign-in expired").await;
+            server.repair();
+        }
+
+        session.open("/offline/").await;
+        offline::download_book(&session).await;
+    });
+}
+
+#[test]
 fn pages_reload_on_a_host_with_no_directory_index() {
     let server = TestServer::new("/");
     server.set_fault(|path, response| {

@@ -110,7 +110,7 @@ fn reload() {
 
 /// Determines why a download failed by fetching the current page again.
 pub async fn diagnose_failure() -> LoadFailure {
-    if is_signed_out().await.unwrap_or(false) {
+    if is_signed_out().await {
         return LoadFailure::SignedOut;
     }
 
@@ -133,8 +133,13 @@ pub async fn diagnose_failure() -> LoadFailure {
     }
 }
 
+/// Returns whether the host wants the reader to sign in.
+pub async fn is_signed_out() -> bool {
+    call_is_signed_out().await.unwrap_or(false)
+}
+
 /// Calls `isSignedOut` in `src/apps/prerender/js/head.js`, which also works without a bundle.
-async fn is_signed_out() -> Result<bool, JsValue> {
+async fn call_is_signed_out() -> Result<bool, JsValue> {
     let check: Function = Reflect::get(&window(), &JsValue::from_str("isSignedOut"))?.dyn_into()?;
     let answer: Promise = check.call0(&JsValue::NULL)?.dyn_into()?;
     Ok(JsFuture::from(answer).await?.is_truthy())
