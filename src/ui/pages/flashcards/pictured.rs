@@ -51,7 +51,16 @@ pub(super) fn PicturedProblem(
     let field = |(index, label)| Field { index, values, response, feedback }.view(kind, label);
     let fields = form.labels.into_iter().enumerate().map(field).collect_view();
 
+    // Answering hides or disables the focused control. A screen reader speaks the verdict because
+    // it takes the focus, so a live region would repeat it.
     let result = NodeRef::<Div>::new();
+    Effect::new(move |_| {
+        engine.track();
+        if let Some(result) = result.get().filter(|_| has_answered.get()) {
+            request_animation_frame(move || result.first_element_child().iter().for_each(focus));
+        }
+    });
+
     let answer = move |numbers: Option<Vec<u32>>| {
         if let Some((mount, json)) =
             find_mount_point(picture).zip(serde_json::to_string(&numbers).ok())
@@ -60,11 +69,6 @@ pub(super) fn PicturedProblem(
             let _ = mount.set_attribute(RESPONSE_ATTR, &json);
         }
         response.set(Some(numbers.map_or(Response::DontKnow, Response::Given)));
-
-        // The focused control is about to be hidden or disabled.
-        if let Some(result) = result.get_untracked() {
-            focus(&result);
-        }
     };
     let check = move |event: SubmitEvent| {
         event.prevent_default();
@@ -77,10 +81,10 @@ pub(super) fn PicturedProblem(
     let outcome = move || {
         let was_given = response.get()? != Response::DontKnow;
         Some(match engine.get() {
-            None => view! { <p class="verdict">"Loading the simulator…"</p> }.into_any(),
+            None => view! { <div class="verdict">"Loading the simulator…"</div> }.into_any(),
             Some(Err(failure)) => failure.notice("the simulator", retry),
             Some(Ok(None)) => {
-                view! { <p class="verdict">"The simulator could not run this problem."</p> }
+                view! { <div class="verdict">"The simulator could not run this problem."</div> }
                     .into_any()
             }
             Some(Ok(Some(feedback))) => {
@@ -116,7 +120,7 @@ pub(super) fn PicturedProblem(
                     "Check"
                 </button>
             </p>
-            <div class="lab-problem-result" role="status" tabindex="-1" node_ref=result>
+            <div class="lab-problem-result" node_ref=result>
                 {outcome}
             </div>
         </form>
@@ -150,9 +154,10 @@ fn feedback_view(lab: &str, feedback: Feedback, mark: Option<Mark>, rule: String
     let url = format!("{}#{FRAGMENT_PREFIX}{}", lab_url(lab), origin.append_to(&link));
 
     view! {
-        <p class="verdict" data-mark=mark.map(Mark::id)>
+        // Orca reads a focused paragraph twice.
+        <div class="verdict" data-mark=mark.map(Mark::id)>
             {verdict}
-        </p>
+        </div>
         <div class="explain">{paragraphs.collect_view()}</div>
         // Another tab, so that the reader keeps their place among the problems.
         <a class="lab-problem-link" href=url target="_blank">
