@@ -157,9 +157,8 @@ fn callout(cause: &Cause, has_unsent_vote: bool, params: &Params) -> String {
             };
             format!("“{}” was only a guess. {risk}", capitalize(decision_label(*decision)))
         }
-        Cause::Informant(node) => {
-            format!("Luckily, {} knew the outcome, and passed it on.", params.name(*node))
-        }
+        // On a phone, a second line would cover the arrow between the outer databases.
+        Cause::Informant(node) => format!("Luckily, {} knew the outcome.", params.name(*node)),
         Cause::NoYesVote(node) => format!("{} never voted yes, so the order aborts.", name(node)),
         Cause::VotedNo(node) => format!("{} voted no, so the order aborts.", name(node)),
         Cause::Recovered(Decision::Commit) => {

@@ -23,6 +23,8 @@ const MAX_MESSAGES: usize = 30;
 const DOT_RADIUS: f64 = 4.5;
 /// The width and the height of the target over such a message.
 const DOT_TARGET_SIZE: f64 = 24.0;
+/// How far along its arch a distant server's vote rests, to stay clear of a nearer server's.
+const DISTANT_VOTE_POSITION: f64 = 0.38;
 
 /// Adds the network to the scene.
 pub fn draw(scene: &mut Scene, layout: &Layout, moment: &Moment<'_>) {
@@ -188,7 +190,9 @@ fn label_votes(
     for voter in peers(moment, candidate) {
         if voter.is_up() && responded.contains(voter.node) {
             let (text, tone) = vote(votes.yes.contains(voter.node));
-            let anchor = layout.arch(voter.column, candidate.column).point_at(0.5);
+            let is_neighbor = voter.column.abs_diff(candidate.column) == 1;
+            let position = if is_neighbor { 0.5 } else { DISTANT_VOTE_POSITION };
+            let anchor = layout.arch(voter.column, candidate.column).point_at(position);
             let key = format!("{}/vote/{}", candidate.name(), voter.name());
             scene.add_first_that_fits(key, [Pill::new(text, anchor, tone)]);
         }

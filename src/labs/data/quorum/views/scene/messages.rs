@@ -151,6 +151,8 @@ impl Painter<'_> {
             let (text, tone) = match envelope.message {
                 // The read has returned, and ignores the remaining responses.
                 Message::ReadResponse { op, .. } if !is_awaited(envelope.to, op) => continue,
+                // Its links are gone too, so a late request would float in empty space.
+                Message::Read { op } if !is_awaited(envelope.from, op) => continue,
                 Message::ReadResponse { version, .. } | Message::Write { version, .. } => {
                     (price(version), self.tone_of(version))
                 }

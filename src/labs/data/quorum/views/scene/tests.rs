@@ -21,6 +21,18 @@ fn every_scenario_fits() {
 }
 
 #[test]
+fn a_read_that_has_returned_leaves_no_request_in_the_picture() {
+    let has_request = |link: &str| {
+        let scene = draw(&simulate(link), parse_run(link).cursor, Canvas::Narrow);
+        let keys = scene.clone().into_elements().map(|(key, _)| key);
+        keys.filter_map(|key| scene.text_of(&key)).any(|text| text == "read")
+    };
+
+    assert!(has_request("scenario=write-back;at=145ms"));
+    assert!(!has_request("scenario=unfinished-write;at=205ms"));
+}
+
+#[test]
 fn extreme_settings_fit() {
     for quorums in ["n=1;w=1;r=1", "n=7;w=1;r=1", "n=7;w=7;r=1", "n=7;w=1;r=7", "n=7;w=7;r=7"] {
         for others in ["unlucky=on", "sloppy=on;reads=2", "timeout=10ms;do=0ms:crash-keep:n4"] {

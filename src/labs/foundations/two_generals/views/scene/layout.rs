@@ -62,9 +62,11 @@ impl Layout {
         let end = self.mirror(B, start.x, start.y);
 
         // A cubic curve gets three quarters of the way to its control points.
-        let apex = self.canvas.pick(32.0, 42.0) + inward * self.canvas.pick(94.0, 128.0);
+        let apex = self.canvas.pick(28.0, 42.0) + inward * self.canvas.pick(102.0, 128.0);
         let control = |share| start.toward(end, share).offset(0.0, (apex - start.y) / 0.75);
-        let eastward = Route([start, control(0.16), control(0.84), end]);
+        // A narrow arch needs a flatter top to clear the ends of the label under it.
+        let inset = self.canvas.pick(0.04, 0.16);
+        let eastward = Route([start, control(inset), control(1.0 - inset), end]);
         if from == A { eastward } else { eastward.reversed() }
     }
 

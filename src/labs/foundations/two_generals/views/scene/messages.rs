@@ -116,7 +116,7 @@ fn message(
     let route = |copy| layout.crossing(dispatch.from, lane + copy, lane_count.max(1));
     scene.add_target(Target::link(A, B, "Road between A and B", route(0)));
 
-    let anchor = route(0).point_at(0.5).offset(0.0, -layout.canvas.pick(16.0, 22.0));
+    let anchor = route(0).point_at(0.5).offset(0.0, -layout.canvas.pick(15.0, 22.0));
     let label = if messengers.is_empty() {
         scene.add(format!("{key}/planned"), Link::idle(route(0)));
         Label::note(text, anchor)
