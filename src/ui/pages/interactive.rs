@@ -15,6 +15,7 @@ use hb_components::dom::browser::{closest, copy_to_clipboard, query_all_in, targ
 use hb_components::dom::release::LoadFailure;
 use hb_components::dom::speech;
 use hb_components::dom::viewport;
+use hb_components::kit::choice;
 use hb_components::site::lab_loader::{
     self, BundleState, FIGURE_ATTR, LAB_ATTR, LabsBundle, evaluate_metric,
 };
@@ -78,6 +79,11 @@ impl InteractiveBlocks {
         figure_links::attach_actions(body);
         problems::in_chapter::attach(body);
 
+        // Pick up the answers selected before hydration.
+        for quiz in query_all_in(body, ".quiz:has(:checked)") {
+            mark_quiz(&quiz, QuizState::Open);
+        }
+
         let predictions: Vec<_> = query_all_in(body, ".predict")
             .into_iter()
             .map(|section| Prediction::attach(section, self.bundle))
@@ -92,6 +98,7 @@ impl InteractiveBlocks {
 
         if let Some(quiz) = closest(&input, ".quiz") {
             record_answer(&quiz, &input);
+            mark_quiz(&quiz, QuizState::Open);
             return announce_verdict(&input);
         }
 
@@ -192,11 +199,12 @@ impl Prediction {
                 _ => engine,
             };
 
-            let is_answer = |value| engine == Some(Ok(Some(value)));
-            prediction.toggle_class("option-answer", is_answer);
-            prediction.toggle_class("option-miss", |value| {
-                value == guess && matches!(engine, Some(Ok(Some(answer))) if answer != value)
-            });
+            if let Some(Ok(Some(answer))) = engine {
+                for input in prediction.inputs() {
+                    let value = input.value().parse::<i64>();
+                    set_mark(&input, choice::mark(value == Ok(answer), value == Ok(guess)));
+                }
+            }
 
             for verdict in query_all_in(&prediction.section, "[role=status]") {
                 match engine.transpose() {
@@ -283,6 +291,34 @@ fn record_answer(quiz: &Element, input: &Element) {
         let _ =
             quiz.insert_adjacent_html("beforeend", &self_grade::undo_notice(&name).into_string());
     }
+}
+
+/// Whether the reader of a quiz can still look for the right answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum QuizState {
+    /// They can try again, so only their own choice is marked.
+    Open,
+    /// It has been graded, so the right answer is marked too.
+    Over,
+}
+
+/// Marks the choices of the quiz in `container` as right or wrong.
+pub fn mark_quiz(container: &Element, state: QuizState) {
+    for input in query_all_in(container, ".option input") {
+        let is_right = closest(&input, ".option-right").is_some();
+        let is_chosen = input.dyn_ref().is_some_and(HtmlInputElement::checked);
+        let is_shown = is_chosen || state == QuizState::Over;
+        set_mark(&input, choice::mark(is_right, is_chosen).filter(|_| is_shown));
+    }
+}
+
+/// Sets or removes the mark of the choice that contains `input`.
+fn set_mark(input: &Element, mark: Option<&str>) {
+    let Some(label) = closest(input, ".choice") else { return };
+    let _ = match mark {
+        Some(mark) => label.set_attribute(choice::MARK_ATTR, mark),
+        None => label.remove_attribute(choice::MARK_ATTR),
+    };
 }
 
 /// Speaks the verdict and the explanation that the stylesheet reveals.

@@ -193,16 +193,28 @@ fn wrong_answer_shows_mistake_and_run() {
     });
 }
 
+/// Returns the marks on the page's choices, in alphabetical order.
+pub async fn marks(session: &Session) -> Vec<String> {
+    let marks = "[...document.querySelectorAll('.choice[data-mark]')]
+        .map(choice => choice.dataset.mark).sort()";
+    session.eval_strings(marks).await
+}
+
 #[test]
 fn missed_quiz_is_the_first_flashcard_on_the_same_day() {
     browser().run_test(|session| async move {
         session.open(&site::chapter_path()).await;
         session.click(".quiz .option-wrong input").await;
         wait_until_stored(&session, "\"quiz/").await;
+        assert_eq!(marks(&session).await, ["wrong"], "a chapter lets the reader try again");
 
         session.open(FLASHCARDS).await;
         session.click("[data-command=begin]").await;
         wait_until_named_by(&session, ".quiz legend").await;
+        assert!(marks(&session).await.is_empty());
+
+        session.click(".quiz .option-wrong input").await;
+        assert_eq!(marks(&session).await, ["right", "wrong"]);
     });
 }
 
@@ -238,5 +250,8 @@ fn pictured_problem_marks_each_choice() {
         let is_marked = "document.querySelector('.lab-problem-choice[data-mark=omitted]') !== null \
              && document.activeElement.innerText.startsWith('Not quite')";
         session.wait_until("the omission is marked, and the result has the focus", is_marked).await;
+
+        let is_quiet = "!document.activeElement.closest('[role=status], [aria-live]')";
+        session.expect("no live region repeats the result", is_quiet).await;
     });
 }

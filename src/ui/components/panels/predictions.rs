@@ -4,6 +4,7 @@
 use leptos::prelude::*;
 
 use crate::dom::browser;
+use crate::kit::choice;
 use crate::player::playback::Playback;
 use hb_sim::lesson::{Prediction, PredictionTask};
 use hb_sim::{Micros, Run};
@@ -83,12 +84,20 @@ pub(super) fn Question(
 ) -> impl IntoView {
     let guess = RwSignal::new(None::<usize>);
     let graded = RwSignal::new(None::<Grade>);
-    let PredictionTask { id, predict: Prediction { ask, options }, .. } = prediction.get_value();
+    let PredictionTask { id, predict, .. } = prediction.get_value();
+    let right = predict.right_answer().cloned();
+    let Prediction { ask, options } = predict;
 
     let name = playback.id(&format!("predict-{id}"));
     let answers = options.into_iter().enumerate().map(|(index, answer)| {
+        let is_right = right.as_ref() == Some(&answer);
+        let mark = move || {
+            let is_graded = graded.with(Option::is_some);
+            choice::mark(is_right, guess.get() == Some(index)).filter(|_| is_graded)
+        };
+
         view! {
-            <label class="choice task-answer">
+            <label class="choice task-answer" data-mark=mark>
                 <input
                     type="radio"
                     name=name.clone()

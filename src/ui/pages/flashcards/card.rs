@@ -9,7 +9,7 @@ use wasm_bindgen::JsCast;
 
 use super::run::RunCard;
 use crate::grades::GradeButtons;
-use crate::interactive::announce_verdict;
+use crate::interactive::{QuizState, announce_verdict, mark_quiz};
 use crate::markup::HtmlBlock;
 use crate::text;
 use hb_book::{self as book, CardFace, Markup, Quiz};
@@ -193,6 +193,7 @@ fn QuizCard(quiz: Quiz, auto_grade: RwSignal<Option<Grade>>) -> impl IntoView {
         if auto_grade.get_untracked().is_none() {
             auto_grade.set(grade_choice(&quiz, &section, &input));
         }
+        mark_quiz(&section, QuizState::Over);
         announce_verdict(&input);
     };
 

@@ -13,6 +13,7 @@ use crate::{interactive, text};
 use hb_book::{LabFlashcard, LabFlashcardTemplate};
 use hb_components::dom::browser::focus;
 use hb_components::dom::release::LoadFailure;
+use hb_components::kit::choice;
 use hb_components::player::figure_config::Figure;
 use hb_components::site::lab_loader::{self, BundleState, LabsBundle, evaluate_metric};
 use hb_study::Grade;
@@ -194,13 +195,14 @@ fn options(
         let label = answer.words.clone();
         let response = Some(Response::Given(index));
 
-        let is_answer = move || engine.get() == Some(Ok(Some(index)));
-        let has_result = move || matches!(engine.get(), Some(Ok(_)));
-        let is_miss = move || has_result() && !is_answer() && guess.get() == response;
+        let mark = move || {
+            let correct = engine.get()?.ok()??;
+            choice::mark(index == correct, guess.get() == response)
+        };
 
         view! {
-            <div class="option" class:option-answer=is_answer class:option-miss=is_miss>
-                <label>
+            <div class="option">
+                <label class="choice" data-mark=mark>
                     <input type="radio" name="open-run" on:change=move |_| guess.set(response) />
                     <span>{label}</span>
                 </label>

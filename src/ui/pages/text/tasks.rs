@@ -32,7 +32,7 @@ fn quiz_option(option: &QuizOption, name: &str) -> Html {
     };
     html! {
         div.option.(class) {
-            label {
+            label.choice {
                 input type="radio" name=(name);
                 span { (raw_html(&option.text)) }
             }
@@ -71,7 +71,7 @@ pub fn predict(predict: &Predict) -> Html {
 fn predict_option(option: &PredictOption, name: &str) -> Html {
     html! {
         div.option {
-            label {
+            label.choice {
                 input type="radio" name=(name) value=(option.value);
                 span { (raw_html(&option.text)) }
             }
