@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 
 use hb_book::{Assessed, Book, Files, Level, METHOD_CHAPTER};
 use hb_pages::practice::calendar;
+use hb_pages::practice::check::FirstStep;
 use hb_pages::practice::next::{Agenda, describe};
 use hb_pages::practice::plan::teaching::teach_all;
 use hb_pages::practice::plan::{CORE, Kind, Plan, Task};
@@ -111,6 +112,30 @@ fn readers_who_miss_different_questions_start_with_what_each_missed() {
         }
     }
     assert_eq!(first_tasks.len(), 8, "{first_tasks:?}");
+}
+
+/// Returns the progress after a check in which the reader misses every question.
+fn fail_check() -> Document {
+    let chapters: Vec<_> = BOOK.curriculum.check.iter().map(|topic| &*topic.chapter).collect();
+    take_check(&Document::default(), &chapters)
+}
+
+#[test]
+fn the_checks_result_starts_with_the_plans_first_task() {
+    for doc in [fail_check(), take_check(&goal(7, "staff", 15), &CORE)] {
+        let step = FirstStep::new(&BOOK.contents, &BOOK.curriculum, &doc, time(0)).unwrap();
+        let first = today(&doc, 0).remove(0);
+
+        assert_eq!(step.url, first.url);
+        assert_eq!(step.advice, format!("Start with “{}.” {}", first.title, first.reason));
+    }
+}
+
+#[test]
+fn the_plan_says_when_due_cards_can_take_longer_than_their_time() {
+    let warns = |doc: &Document| today(doc, 0).pop().unwrap().reason.contains("seven minutes");
+    assert!(warns(&fail_check()));
+    assert!(!warns(&take_check(&Document::default(), &["caching"])));
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Tests for the short check and the topics that it finds.
 
+use super::learning::marks;
 use crate::support::session::{Session, browser};
 use crate::support::sweep::RECORD_LAYOUT_SHIFTS;
 
@@ -12,6 +13,7 @@ async fn answer(session: &Session, position: &str, option: &str) {
     session.find(".check-quiz fieldset:focus").await;
     session.click(&format!(".check-quiz .{option} label")).await;
     let edges = session.eval_string(PRIMARY_BUTTON_EDGES).await;
+    assert!(marks(session).await.is_empty(), "question {position}");
 
     session.click("[data-command=check]").await;
     session.find(".check-feedback").await;
@@ -46,6 +48,7 @@ fn two_missed_topics_are_named_and_a_later_right_answer_shows() {
         session.wait_for_text(".check-screen", "A miss adds one more question").await;
         session.click("[data-command=dont-know]").await;
         session.wait_for_text(".check-feedback", "The right answer").await;
+        assert_eq!(marks(&session).await, ["right"]);
         session.click("[data-command=next]").await;
         for number in 5..=14 {
             answer(&session, &format!("{number} of 14"), "option-right").await;
@@ -71,5 +74,25 @@ fn two_missed_topics_are_named_and_a_later_right_answer_shows() {
         session.wait_for_text("[data-standing=work-on]", "1 of 2").await;
         let still_weak = ["Replication 0 of 2 right", "Distributed caching 1 of 2 right"];
         assert_eq!(topics_listed(&session, "work-on").await, still_weak);
+    });
+}
+
+#[test]
+fn the_home_page_gives_the_whole_reason_for_the_next_task_and_nothing_shifts() {
+    browser().with_script(RECORD_LAYOUT_SHIFTS).run_test(|session| async move {
+        session.set_viewport(390, 664).await;
+        session.open("/check/").await;
+        answer(&session, "1 of 12", "option-wrong").await;
+        session.find(".check-screen[aria-label='Question 2 of 13']").await;
+
+        session.open("/").await;
+        session.wait_for_text(".resume-age", "because you missed").await;
+        session.wait_for_paint().await;
+        let shifts = session.eval_strings("shifts").await;
+        assert!(shifts.is_empty(), "{shifts:#?}");
+
+        let is_whole = "(text => text.scrollWidth <= text.clientWidth
+            && text.scrollHeight <= text.clientHeight)(document.querySelector('.resume-section'))";
+        session.expect("nothing is cut off", is_whole).await;
     });
 }

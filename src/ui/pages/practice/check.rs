@@ -6,17 +6,19 @@ use leptos::ev::MouseEvent;
 use leptos::html::{Div, Form};
 use leptos::prelude::*;
 
+use super::plan::Plan;
 use super::topics;
 use crate::answer_header::{AnswerHeader, Exit};
 use crate::head::page_title;
+use crate::interactive::{QuizState, mark_quiz};
 use crate::library::{Library, LoadState};
 use crate::markup::HtmlBlock;
 use crate::{form, text};
-use hb_book::{CheckQuiz, Curriculum, Quiz};
+use hb_book::{CheckQuiz, Contents, Curriculum, Quiz};
 use hb_components::dom::browser::{self, query_all_in, target};
 use hb_components::site::navigation::notify_when_ready;
-use hb_components::site::study_store;
-use hb_study::{Check, Grade, Standing};
+use hb_components::site::{clock, study_store};
+use hb_study::{Check, Document, Grade, LocalTime, Standing};
 
 /// The page title.
 pub const TITLE: &str = "Find your weak topics";
@@ -153,6 +155,9 @@ fn question(
         let grade = if given.is_right(&quiz.read_value()) { Grade::Known } else { Grade::Missed };
         record.run((card.get_value(), grade));
         reply.set(Some(given));
+        if let Some(form) = form.get_untracked() {
+            mark_quiz(&form, QuizState::Over);
+        }
     };
     let proceed = move |event: MouseEvent| {
         event.prevent_default();
@@ -248,6 +253,33 @@ fn feedback(quiz: &Quiz, reply: Reply) -> AnyView {
     .into_any()
 }
 
+/// Where the check's result tells the reader to start.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FirstStep {
+    /// What to start with, and why.
+    pub advice: String,
+    /// Where to do it, relative to the site root.
+    pub url: String,
+}
+
+impl FirstStep {
+    /// Describes the next task of the reader's plan, if there is one.
+    #[must_use]
+    pub fn new(
+        contents: &Contents,
+        curriculum: &Curriculum,
+        doc: &Document,
+        time: LocalTime,
+    ) -> Option<Self> {
+        let plan = Plan::new(contents, curriculum, doc, time)?;
+        let task = plan.next_task()?;
+
+        let period = if task.title.ends_with('?') { "" } else { "." };
+        let advice = format!("Start with “{}{period}” {}", task.title, task.reason);
+        Some(Self { advice, url: task.url.clone() })
+    }
+}
+
 /// Renders the score, the weak topics that the check found, and where to start.
 fn result(check: &Check, curriculum: &Curriculum) -> AnyView {
     let library = expect_context::<Library>();
@@ -259,16 +291,19 @@ fn result(check: &Check, curriculum: &Curriculum) -> AnyView {
         browser::focus_selector(".check-result h2");
     });
 
-    let (advice, actions) = if let Some(first) = weak.first() {
+    let first_step = study_store::with(|doc| {
+        FirstStep::new(&library.contents, curriculum, doc, clock::local_time())
+    });
+    let (advice, actions) = if let Some(first) = first_step.filter(|_| !weak.is_empty()) {
         let actions = view! {
             <a class="button quiet" href=super::URL>
                 "See my plan"
             </a>
-            <a class="button primary" href=first.url.clone()>
+            <a class="button primary" href=first.url>
                 "Start"
             </a>
         };
-        (format!("Start with “{}.”", first.title), actions.into_any())
+        (Some(first.advice), actions.into_any())
     } else {
         let actions = view! {
             <a class="button primary" href=super::URL>
@@ -276,7 +311,7 @@ fn result(check: &Check, curriculum: &Curriculum) -> AnyView {
             </a>
         };
         let advice = "No weak topic showed up. Designs and problems will test you further.";
-        (advice.to_owned(), actions.into_any())
+        (weak.is_empty().then(|| advice.to_owned()), actions.into_any())
     };
 
     view! {

@@ -12,13 +12,17 @@ pub fn card(plan: Memo<Option<Plan>>, set_date: Callback<()>) -> AnyView {
     let content = move || {
         let plan = plan.read();
         let plan = plan.as_ref()?;
-        let next = plan.tasks.iter().find(|task| !task.is_done());
+        let next = plan.next_task();
         let rows = plan.on(plan.today).map(|task| row(task, Some(task) == next)).collect_view();
 
         Some(view! {
             <header>
                 <h2 id="today">{heading(plan)}</h2>
-                <p>{date(plan, set_date)} " · " <a href=PLAN_URL>"Whole plan"</a></p>
+                <p>
+                    {date(plan, set_date)} " · " <a class="button link-button" href=PLAN_URL>
+                        "Whole plan"
+                    </a>
+                </p>
             </header>
             <ol class="link-rows plan-tasks" role="list">
                 {rows}

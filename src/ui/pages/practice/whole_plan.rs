@@ -29,9 +29,9 @@ pub fn view(plan: Memo<Option<Plan>>, curriculum: &Curriculum) -> AnyView {
         </div>
         <div class="plan-notes">
             <p>
-                "Each day also has five minutes of flashcards, if they fit. What you miss moves to \
-                 the front of the next day. If you skip a day, the plan drops its last tasks and \
-                 keeps its review."
+                "Each day also has about five minutes of flashcards, if they fit. What you miss \
+                 moves to the front of the next day. If you skip a day, the plan drops its last \
+                 tasks and keeps its review."
             </p>
             {swap::view(plan)}
             <h2>"If you have time left"</h2>

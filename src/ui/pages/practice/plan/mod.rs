@@ -17,6 +17,10 @@ use hb_study::{
     Activity, Completion, Document, Excerpt, FLASHCARD_MINUTES, FLASHCARD_TASK, Goal, LocalTime,
 };
 
+/// The most due cards that are sure to fit in the flashcards' five minutes. More can stretch a
+/// session to seven.
+const FEW_CARDS: usize = 6;
+
 /// The chapters that every plan covers, because almost every design uses them.
 pub const CORE: [&str; 5] =
     ["caching", "replication", "partitioning", "queues-logs-streams", "load-balancing"];
@@ -250,7 +254,13 @@ impl Plan {
                 ("Review what you’ve read".to_owned(), "New cards come from the sections you read.")
             }
             1 => ("1 card is due".to_owned(), "What you miss comes back until you recall it."),
-            _ => (format!("{due} cards are due"), "What you miss comes back until you recall it."),
+            2..=FEW_CARDS => {
+                (format!("{due} cards are due"), "What you miss comes back until you recall it.")
+            }
+            _ => (
+                format!("{due} cards are due"),
+                "With this many, a session can last seven minutes.",
+            ),
         };
         let task = Task::new(Kind::Flashcards, FLASHCARD_TASK.to_owned(), doc);
         self.tasks.push(Task {
@@ -262,6 +272,12 @@ impl Plan {
             checked_at: task.checked_at.filter(|_| is_done),
             ..task
         });
+    }
+
+    /// Returns the first task that isn't done.
+    #[must_use]
+    pub fn next_task(&self) -> Option<&Task> {
+        self.tasks.iter().find(|task| !task.is_done())
     }
 
     /// Iterates over a day's tasks.
