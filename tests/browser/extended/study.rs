@@ -352,6 +352,12 @@ fn lab_opens_default_run_and_offers_last_run() {
         lab.press("last-run").await;
         lab.wait_until("the last run is open", &format!("{delay} === '9'")).await;
         lab.wait_until("the last-run button is hidden", &format!("!{offered}")).await;
+
+        session.open(DATA_PAGE).await;
+        session.wait_for_text(".your-data th a[href^='lab/']", "Clock skew").await;
+        session.click(".your-data th a[href^='lab/']").await;
+        let is_open = "document.querySelector('.lab-page [data-parameter=delay]')?.value === '9'";
+        session.wait_until("the list of saved data opens the run too", is_open).await;
     });
 }
 

@@ -56,7 +56,11 @@ async fn resolves_to_true(promise: Option<js_sys::Promise>) -> bool {
 
 /// Advises a backup while progress is unsaved or may be evicted.
 #[component]
-pub fn BackupAdvice() -> impl IntoView {
+pub fn BackupAdvice(
+    /// Whether to offer the export, which a page may already do.
+    #[prop(default = true)]
+    has_button: bool,
+) -> impl IntoView {
     let is_evictable = use_context::<IsEvictable>();
     let advice = Memo::new(move |_| {
         if study_store::health().has_unsaved_changes {
@@ -76,7 +80,7 @@ pub fn BackupAdvice() -> impl IntoView {
             view! {
                 <div class="backup-advice row note">
                     <p>{text}</p>
-                    <ExportButton />
+                    {has_button.then(|| view! { <ExportButton /> })}
                 </div>
             }
         })

@@ -14,10 +14,11 @@ use leptos::task::spawn_local;
 use super::head::page_title;
 use super::layout::chapter_url;
 use super::library::Library;
-use hb_book::ChapterCard;
+use hb_book::{ChapterCard, Contents};
 use hb_components::dom::{browser, storage};
 use hb_components::site::backup::{self, BackupAdvice, download};
 use hb_components::site::navigation::notify_when_ready;
+use hb_components::site::run_url::{FRAGMENT_PREFIX, lab_url};
 use hb_components::site::{clock, study_store};
 use hb_components::widgets::data_table::DataTable;
 use hb_study::{
@@ -63,7 +64,7 @@ pub fn YourDataPage() -> impl IntoView {
                     <TransferControls />
                     <transfer::ExportQrCode />
                 </section>
-                <BackupAdvice />
+                <BackupAdvice has_button=false />
                 <CorruptedData />
                 <h2>"Delete"</h2>
                 <DeleteControls />
@@ -187,8 +188,7 @@ fn chapter_row(card: &ChapterCard) -> impl IntoView + use<> {
     }
 }
 
-/// Turns an anchor or a slug into a label, since the table of contents has no titles for headings
-/// or labs.
+/// Turns an anchor or a slug into a label, for what has no title in the table of contents.
 fn humanize(id: &str) -> String {
     let text = id.replace('-', " ");
     let mut chars = text.chars();
@@ -203,38 +203,43 @@ fn has_progress(doc: &Document, chapter: &str) -> bool {
         || doc.sections_read(chapter) > 0
 }
 
-/// A table with one row per lab that has a saved run.
+/// A table with a link to the last run in each lab.
 #[component]
 fn LabTable() -> impl IntoView {
+    let contents = expect_context::<Library>().contents;
     let rows = move || {
-        let runs: Vec<_> = study_store::with(|doc| {
-            let runs = doc.runs.iter();
-            runs.map(|(lab, run)| (lab.to_owned(), run.clone())).collect()
+        let rows: Vec<_> = study_store::with(|doc| {
+            doc.runs.iter().map(|(lab, run)| lab_row(&contents, lab, run)).collect()
         });
 
-        (!runs.is_empty()).then(|| {
-            let rows = runs.into_iter().map(|(lab, run)| {
-                view! {
-                    <tr>
-                        <th scope="row">{humanize(&lab)}</th>
-                        <td>{move || clock::age(run.at)}</td>
-                        <td>
-                            <code>{run.value.text().to_owned()}</code>
-                        </td>
-                    </tr>
-                }
-            });
-            let rows = rows.collect_view();
-
-            let columns = &["Lab", "When", "Run"];
+        (!rows.is_empty()).then(|| {
             view! {
-                <DataTable label="Last runs, by lab" columns=columns>
+                <DataTable label="Last runs, by lab" columns=&["Last run", "When"]>
                     {rows}
                 </DataTable>
             }
         })
     };
     view! { <div>{rows}</div> }
+}
+
+fn lab_row(contents: &Contents, lab: &str, run: &Register) -> impl IntoView + use<> {
+    // Progress from a newer release may refer to labs that this one lacks.
+    let name = match contents.labs.iter().find(|card| card.slug == lab) {
+        Some(card) => {
+            let url = format!("{}#{FRAGMENT_PREFIX}{}", lab_url(lab), run.value.text());
+            view! { <a href=url>{card.title.clone()}</a> }.into_any()
+        }
+        None => humanize(lab).into_any(),
+    };
+    let saved_at = run.at;
+
+    view! {
+        <tr>
+            <th scope="row">{name}</th>
+            <td>{move || clock::age(saved_at)}</td>
+        </tr>
+    }
 }
 
 /// The controls for exporting a file or a link, and for importing a file.

@@ -83,7 +83,7 @@ pub fn ExportQrCode() -> impl IntoView {
 
     view! {
         <details class="fold your-data-code" node_ref=details on:toggle=on_toggle>
-            <summary>"Show a QR code for your phone"</summary>
+            <summary>"Show as a QR code"</summary>
             <div role="status">{content}</div>
         </details>
     }
