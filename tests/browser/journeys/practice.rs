@@ -17,7 +17,7 @@ pub async fn check_points(session: &Session, count: usize, grade: &str) {
     for point in 1..=count {
         session.click(&format!(".key-points > :nth-child({point}) input")).await;
     }
-    session.click(&format!(".answer-check [data-command={grade}]")).await;
+    session.click(&format!(".answer-review [data-command={grade}]")).await;
 }
 
 /// Presses "Copy for feedback," and expects each of `parts` in what it copies.
@@ -97,8 +97,27 @@ fn a_phone_shows_the_key_points_above_the_button_that_records_them() {
 
         let is_clear = "document.querySelector('.key-points > :nth-child(3)')
             .getBoundingClientRect().bottom
-            <= document.querySelector('.answer-check > .answer-bar').getBoundingClientRect().top";
+            <= document.querySelector('.answer-review > .answer-bar').getBoundingClientRect().top";
         session.wait_until("three points are above the button", is_clear).await;
+    });
+}
+
+#[test]
+fn a_drill_s_buttons_stay_at_the_bottom_edge() {
+    let is_at_edge = "Math.round(document.querySelector('.answer-bar')
+        .getBoundingClientRect().bottom) === innerHeight";
+
+    browser().run_test(|session| async move {
+        session.set_viewport(390, 664).await;
+        session.open("/drill/?chapter=replication&level=mid-level").await;
+        session.find("[data-command=show]").await;
+        session.expect("the first button is at the edge", is_at_edge).await;
+
+        session.click("[data-command=show]").await;
+        session.find(".key-points").await;
+        session.execute("scrollTo(0, document.documentElement.scrollHeight)").await;
+        session.wait_for_paint().await;
+        session.expect("the grades are at the edge", is_at_edge).await;
     });
 }
 

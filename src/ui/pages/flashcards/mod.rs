@@ -116,7 +116,7 @@ fn EmptyState(session: FlashcardSession) -> impl IntoView {
     let request_starter = move |_| session.wants_starter.set(true);
 
     view! {
-        <p class="row review-start">
+        <p class="card row review-start">
             <span>
                 "No cards yet. Cards come from the "<a href="./">"chapters"</a>" you read and the "
                 <a href=super::question_drill::URL>"questions"</a>" you answer."
@@ -333,7 +333,7 @@ fn StartPrompt(
     });
 
     view! {
-        <p class="row review-start">
+        <p class="card row review-start">
             <span>{message}</span>
             {button}
             {session.undo_button()}

@@ -55,8 +55,8 @@ impl Assessment {
     }
 }
 
-/// The reader's answer, the key points, and the model answer, above the buttons that grade it. The
-/// rest of the book's answer follows.
+/// The reader's answer, the key points, the model answer, and the rest of the book's answer, with
+/// the buttons that grade it.
 #[component]
 pub fn ModelAnswer(
     /// The slug of the chapter that contains the question.
@@ -84,7 +84,13 @@ pub fn ModelAnswer(
         Some(loaded.get()?.view(|question| compare(question, written, on_assessed)))
     };
     view! {
-        <div tabindex="-1" role="group" aria-label="Check your answer" node_ref=container>
+        <div
+            class="answer-review"
+            tabindex="-1"
+            role="group"
+            aria-label="Check your answer"
+            node_ref=container
+        >
             {answer}
         </div>
     }
@@ -129,8 +135,8 @@ fn compare(question: Arc<Question>, written: String, on_assessed: Callback<Asses
                     <HtmlBlock markup=model />
                 </div>
             </div>
-            <GradeButtons on_grade />
         </div>
+        <GradeButtons on_grade />
         <HtmlBlock markup=rest />
         {has_written.then(|| feedback::copy_button(request))}
     }

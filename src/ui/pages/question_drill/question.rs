@@ -5,6 +5,7 @@ use leptos::prelude::*;
 
 use super::{Assessment, ModelAnswer};
 use crate::chapter::chapter_link;
+use crate::flashcards;
 use crate::library::{Library, LoadState};
 use crate::markup::HtmlBlock;
 use crate::questions::level_label;
@@ -16,9 +17,11 @@ pub fn draft_name(question: &str) -> String {
     format!("answer/{question}")
 }
 
-/// Renders a question. `on_answered` gets the reader's assessment and what they wrote.
+/// Renders a question. `answered` is the number of questions before it, and `on_answered` gets the
+/// reader's assessment and what they wrote.
 pub fn view(
     card: QuestionCard,
+    answered: usize,
     is_revealed: RwSignal<bool>,
     on_answered: Callback<(Assessment, String)>,
 ) -> AnyView {
@@ -75,6 +78,9 @@ pub fn view(
                     on:input=move |event| notes.set(event_target_value(&event))
                 ></textarea>
             </label>
+            <p class="note" hidden=answered == 0>
+                <a href=flashcards::URL>{format!("{answered} in your flashcards")}</a>
+            </p>
             <p class="answer-bar">
                 <button
                     type="button"

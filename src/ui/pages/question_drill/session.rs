@@ -143,9 +143,6 @@ impl Session {
                 key=|number| *number
                 children=move |number| self.question(number)
             />
-            <p class="drill-saved" hidden=move || answered() == 0>
-                <a href=flashcards::URL>{move || format!("{} in your flashcards", answered())}</a>
-            </p>
         }
         .into_any()
     }
@@ -208,7 +205,7 @@ impl Session {
                 self.is_finished.set(true);
             }
         });
-        Some(question::view(card, is_revealed, on_answered))
+        Some(question::view(card, number, is_revealed, on_answered))
     }
 
     /// Renders the score, each answer, and what to study.
