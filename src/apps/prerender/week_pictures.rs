@@ -9,7 +9,8 @@ use maud::html;
 
 use crate::labs::RenderCache;
 
-/// Returns every week's picture, by its anchor. It's the thumbnail of one of the week's demos.
+/// Returns every week's picture, by its anchor. Unless the week names a figure, it's the thumbnail
+/// of one of the week's demos.
 ///
 /// # Errors
 /// Returns an error if a lab can't be rendered.
@@ -18,11 +19,17 @@ pub fn render(courses: &[Course], cache: &RenderCache) -> Result<BTreeMap<String
     for course in courses {
         let mut shown = Vec::new();
         for week in &course.weeks {
+            let anchor = week_anchor(&course.id, &week.id);
+            if let Some(figure) = &week.picture {
+                pictures.insert(anchor, figure.clone());
+                continue;
+            }
+
             let lab = choose_lab(week, &shown);
             shown.extend(lab);
 
             let html = lab.map_or_else(|| Ok(first_topic(week)), |lab| cache.thumbnail(lab))?;
-            pictures.insert(week_anchor(&course.id, &week.id), Markup(Some(html)));
+            pictures.insert(anchor, Markup(Some(html)));
         }
     }
     Ok(pictures)
@@ -34,7 +41,7 @@ fn choose_lab<'a>(week: &'a Week, shown: &[&str]) -> Option<&'a str> {
     scenes.map(|scene| scene.lab.as_str()).min_by_key(|lab| shown.contains(lab))
 }
 
-/// Renders what takes the picture's place in a week without demos.
+/// Renders what takes the picture's place in a week without a figure or demos.
 fn first_topic(week: &Week) -> String {
     let title = week.items.first().map_or("", |item| item.title.as_str());
     html! { p aria-hidden="true" { (title) } }.into_string()

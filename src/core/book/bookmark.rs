@@ -112,6 +112,7 @@ mod tests {
             title: String::new(),
             about: String::new(),
             reading: String::new(),
+            picture: None,
             prepare: Vec::new(),
             needs: None,
             install: None,

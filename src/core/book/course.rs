@@ -59,6 +59,8 @@ pub struct Course {
     pub id: String,
     /// The title, as plain text.
     pub title: String,
+    /// The title on the course's tab on a phone, as plain text.
+    pub short_title: String,
     /// One sentence of plain text.
     pub description: String,
     /// The weeks, in order. Never empty.
@@ -88,6 +90,10 @@ pub struct Week {
     pub about: String,
     /// What to read outside this book, as plain text, or empty.
     pub reading: String,
+    /// The figure for its card (block), in place of a demo's thumbnail. The prerenderer copies it
+    /// to [`Courses::pictures`].
+    #[serde(skip)]
+    pub picture: Option<Markup>,
     /// What to do before the meeting.
     pub prepare: Vec<Assignment>,
     /// The name of the software that members must install, such as `Redis`.

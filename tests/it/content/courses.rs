@@ -52,6 +52,17 @@ fn each_file_is_a_course() {
 }
 
 #[test]
+fn rejects_an_unknown_picture() {
+    let week = "picture = \"‸two-clock.svg\"\nprepare =";
+    check_edit(
+        "prepare =",
+        week,
+        "unknown figure `two-clock.svg`",
+        "did you mean `two-clocks.svg`?",
+    );
+}
+
+#[test]
 fn rejects_unknown_reading_and_questions() {
     check_edit("\"words\"", "\"‸word\"", "unknown chapter `word`", "did you mean `words`?");
     check_edit("#counters", "#‸counter", "unknown section `counter`", "did you mean `counters`?");

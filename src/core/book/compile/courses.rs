@@ -12,7 +12,7 @@ use super::{
     toml_table::{TomlDocument, TomlTable},
     writer::Writer,
 };
-use crate::{Chapter, Course, ItemKind, LiveScene, Poll, Round, Script, Week, WeekItem};
+use crate::{Chapter, Course, ItemKind, LiveScene, Markup, Poll, Round, Script, Week, WeekItem};
 use hb_study::{Assignment, AssignmentKind, ITEM_MINUTES};
 
 /// The kinds of agenda item and their names in TOML.
@@ -72,6 +72,7 @@ impl<'a> Parser<'a, '_> {
 
         let mut table = document.table("the course", text.start());
         let title = table.string("title", problems);
+        let short_title = table.optional_string("short_title", problems);
         let description = table.string("description", problems);
         let weeks = table.tables("week", problems);
         table.finish(problems);
@@ -81,9 +82,11 @@ impl<'a> Parser<'a, '_> {
 
         let mut ids = UsedIds::new();
         let weeks = weeks.into_iter().filter_map(|week| self.week(week, &mut ids)).collect();
+        let title = title?.text().to_owned();
         Some(Course {
             id: id.to_owned(),
-            title: title?.text().to_owned(),
+            short_title: short_title.map_or_else(|| title.clone(), |short| short.text().to_owned()),
+            title,
             description: description?.text().to_owned(),
             weeks,
         })
@@ -95,6 +98,8 @@ impl<'a> Parser<'a, '_> {
         let title = table.string("title", problems);
         let about = table.string("about", problems);
         let reading = table.optional_string("reading", problems);
+        let picture = table.optional_string("picture", problems);
+        let picture = picture.and_then(|name| self.figure(&name));
         let notes = self.writer.block_or_empty(table.string("notes", problems));
         let prepare = self.preparation(table.tables("prepare", problems));
 
@@ -118,12 +123,20 @@ impl<'a> Parser<'a, '_> {
             title: title?.text().to_owned(),
             about: about?.text().to_owned(),
             reading: reading.map(|reading| reading.text().to_owned()).unwrap_or_default(),
+            picture,
             prepare,
             needs: needs.map(|needs| needs.text().to_owned()),
             install: install.map(|install| self.writer.block(&install)),
             notes,
             items,
         })
+    }
+
+    /// Returns the drawing of a file in `content/figures/`.
+    fn figure(&self, name: &SourceText<'a>) -> Option<Markup> {
+        let figures = &self.writer.ctx.figures;
+        self.find("figure", name, &Vec::from_iter(figures.keys().copied()))?;
+        Some(Markup(figures.get(name.text()).cloned()))
     }
 
     fn item(

@@ -138,7 +138,8 @@ fn tab(offer: Offer, course: &Course) -> AnyView {
     let url = format!("{URL}#{}", course.id);
     view! {
         <a href=url aria-current=move || is_shown.get().then_some("true")>
-            {course.title.clone()}
+            <span class="tab-name">{course.title.clone()}</span>
+            <span class="tab-short-name">{course.short_title.clone()}</span>
         </a>
     }
     .into_any()
@@ -235,8 +236,7 @@ fn previews(offer: Offer, courses: &Courses, course: &Course) -> AnyView {
                     {course.title.clone()}
                 </a>
                 <header class="group-head">
-                    <p class="eyebrow">{format!("Week {number} of {}", course.weeks.len())}</p>
-                    <h2 tabindex="-1">{week.title.clone()}</h2>
+                    <h2 tabindex="-1">{format!("Week {number}: {}", week.title)}</h2>
                     <p>{week.about.clone()}</p>
                 </header>
                 <div class="row buttons needs-wasm">{buttons}</div>
