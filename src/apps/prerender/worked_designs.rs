@@ -85,24 +85,12 @@ pub fn text(worked_design: &WorkedDesign) -> String {
     let interview_url = interview::url(&worked_design.page.card.slug, interview::FULL_MINUTES);
 
     let html = html! {
-        div.walkthrough-facts {
-            p {
+        p.chapter-shortcuts {
+            span.muted {
                 (worked_design.difficulty.label()) " · " (worked_design.minutes) " min read"
-            }
-            p {
-                "Skip to "
-                a href={ (url) "#" (WorkedDesign::COMPLETE_DESIGN_ID) } { "the complete design" }
-                " or " a href={ (url) "#levels" } { "what each level covers" }
-            }
-            p {
-                "Builds on: "
-                @for (index, need) in worked_design.prerequisites.iter().enumerate() {
-                    @if index > 0 { " · " }
-                    a href=(chapter_url(&need.slug)) {
-                        (need.title.as_ref().unwrap_or(&need.slug))
-                    }
-                }
-            }
+            } " "
+            a href={ (url) "#" (WorkedDesign::COMPLETE_DESIGN_ID) } { "The complete design" } " "
+            a href={ (url) "#levels" } { "What each level covers" }
         }
         (text::segments(&worked_design.segments))
         @if let Some(build) = build_url(worked_design) {
@@ -125,6 +113,13 @@ pub fn text(worked_design: &WorkedDesign) -> String {
         p {
             "To try it against the clock, "
             a href=(interview_url) { "take it as a mock interview" } "."
+        }
+        p.prerequisites.note {
+            "This design builds on: "
+            @for need in &worked_design.prerequisites {
+                @let title = need.title.as_ref().unwrap_or(&need.slug);
+                span { a href=(chapter_url(&need.slug)) { (title) } }
+            }
         }
     };
     html.into_string()

@@ -91,7 +91,7 @@ fn ChapterView(chapter: Arc<Chapter>) -> impl IntoView {
     let outline =
         text::outline(&page, parts.next().unwrap_or_default(), &TRAILING_SECTIONS, Some(&slug))
             .into_string();
-    track_reading(&slug);
+    track_reading(Some(&slug));
 
     view! {
         <div class="chapter">

@@ -7,6 +7,7 @@ use crate::chapter::Outline;
 use crate::lab::{LabContainer, routed_page, workbench};
 use crate::library::Library;
 use crate::practice::plan::design_key;
+use crate::reading_position::track_reading;
 use crate::{interview, text};
 use hb_book::{Contents, PageCard};
 use hb_components::dom::browser;
@@ -32,6 +33,7 @@ pub fn WorkedDesignPage() -> impl IntoView {
     routed_page(Library::worked_design, "Loading the worked design…", |page| {
         let url = worked_design_url(&page.card.slug);
         check_off_at_end(design_key(&page.card.slug));
+        track_reading(None);
         let outline = text::outline(&url, &page.outline, &[("sources", "Sources")], None);
         let sources = text::sources(&page.sources, &url);
         let next = next_design(&expect_context::<Library>().contents, &page.card.slug);

@@ -224,10 +224,11 @@ fn is_section(element: &web_sys::Element) -> bool {
     element.matches(":is(.chapter-body, .deeper) > .prose") == Ok(true)
 }
 
-/// Tracks the reader's progress through a chapter for the lifetime of the view.
-pub fn track_reading(chapter: &str) {
+/// Marks the reader's place in the outline for the lifetime of the view. If the page is a chapter,
+/// `chapter` is its slug, and their progress through it is saved.
+pub fn track_reading(chapter: Option<&str>) {
     let tracker = StoredValue::new_local(ScrollTracker {
-        chapter: chapter.to_owned(),
+        chapter: chapter.map(str::to_owned),
         ..ScrollTracker::default()
     });
     Effect::new(move |_| {
@@ -249,10 +250,10 @@ pub fn track_reading(chapter: &str) {
     });
 }
 
-/// The state of scroll tracking for a chapter.
+/// The state of scroll tracking for a page.
 #[derive(Debug, Default)]
 struct ScrollTracker {
-    chapter: String,
+    chapter: Option<String>,
     reading: ReadingTracker,
     is_sampling: bool,
     /// The number of samples left before going idle. Scrolling resets it.
@@ -276,14 +277,18 @@ fn schedule_sample(tracker: StoredValue<ScrollTracker, LocalStorage>) {
     set_timeout(tick, SAMPLE_INTERVAL);
 }
 
-/// Samples the viewport and saves any resulting progress.
+/// Updates the outline, and saves any progress through a chapter.
 fn take_sample(tracker: &mut ScrollTracker) {
-    let Some(sample) = sample_viewport() else {
-        return;
-    };
+    let mut headings = headings();
+    headings.retain(|heading| browser::collapsed_ancestor(heading).is_none());
+    let index = last_passed(&top_offsets(&headings), browser::window_size().1);
+    let passed = index.and_then(|index| headings.get(..=index)).unwrap_or_default();
+    highlight_in_outline(passed);
+
+    let Some(chapter) = &tracker.chapter else { return };
+    let Some(sample) = sample_viewport(&headings, passed.last()) else { return };
     let progress = tracker.reading.sample(clock::now(), sample);
 
-    let chapter = &tracker.chapter;
     if let Some(position) = progress.position {
         study_store::update(|doc, now| doc.set_position(chapter, &position, now));
     }
@@ -326,19 +331,16 @@ fn headings() -> Vec<web_sys::Element> {
     browser::query_all(":is(.chapter-body, .deeper) > .prose > :is(h2, h3)[id]")
 }
 
-/// Measures the viewport's position in the chapter and updates the outline.
-fn sample_viewport() -> Option<ViewportSample> {
+/// Measures the viewport's position among the chapter's `headings`. `current` is the last one that
+/// the reader has passed.
+fn sample_viewport(
+    headings: &[web_sys::Element],
+    current: Option<&web_sys::Element>,
+) -> Option<ViewportSample> {
     let (_, height) = browser::window_size();
     // The main text ends where the callout after it begins.
     let end = document().query_selector(".chapter-body > .callout-insight");
     let end = lazy_layout::top_of(&end.ok().flatten()?);
-
-    let mut headings = headings();
-    headings.retain(|heading| browser::collapsed_ancestor(heading).is_none());
-    let index = last_passed(&top_offsets(&headings), height);
-    let passed = index.and_then(|index| headings.get(..=index)).unwrap_or_default();
-    let current = passed.last();
-    highlight_in_outline(passed);
 
     // While the reader is using a lab, the sample has no position in the text.
     let current = current.filter(|_| !is_lab_centered(height));

@@ -28,14 +28,16 @@ fn sidenotes_appear_only_on_wide_pages() {
 #[test]
 fn outline_highlights_current_section() {
     browser().run_test(|session| async move {
-        session.open("/chapter/crdts/").await;
-        for index in [3, 1] {
-            let heading = format!("document.querySelectorAll('.prose > h2')[{index}]");
-            session.execute(&format!("{heading}.scrollIntoView()")).await;
-            let current_links =
-                "[...document.querySelectorAll('.outline [aria-current]')].map(a => a.hash)";
-            let is_current = format!("{current_links}.join() === '#' + {heading}.id");
-            session.wait_until("only the current section's link is highlighted", &is_current).await;
+        for page in ["/chapter/crdts/", "/walkthrough/url-shortener/"] {
+            session.open(page).await;
+            for index in [3, 1] {
+                let heading = format!("document.querySelectorAll('.prose > h2')[{index}]");
+                session.execute(&format!("{heading}.scrollIntoView()")).await;
+                let current_links =
+                    "[...document.querySelectorAll('.outline [aria-current]')].map(a => a.hash)";
+                let is_current = format!("{current_links}.join() === '#' + {heading}.id");
+                session.wait_until("only the current section is highlighted", &is_current).await;
+            }
         }
     });
 }
