@@ -57,7 +57,7 @@ pub(super) fn PicturedProblem(
     Effect::new(move |_| {
         engine.track();
         if let Some(result) = result.get().filter(|_| has_answered.get()) {
-            request_animation_frame(move || result.first_element_child().iter().for_each(focus));
+            request_animation_frame(move || focus_verdict(&result));
         }
     });
 
@@ -124,6 +124,16 @@ pub(super) fn PicturedProblem(
                 {outcome}
             </div>
         </form>
+    }
+}
+
+/// Focuses the verdict in `result`, unless the reader has moved on while the simulator loaded.
+fn focus_verdict(result: &web_sys::Element) {
+    let has_moved_on = document().active_element().is_some_and(|active| {
+        !active.matches("body, main, .lab-problem, .lab-problem *").unwrap_or(true)
+    });
+    if let Some(verdict) = result.first_element_child().filter(|_| !has_moved_on) {
+        focus(&verdict);
     }
 }
 
