@@ -118,7 +118,7 @@ pub fn text(worked_design: &WorkedDesign) -> String {
             "This design builds on: "
             @for need in &worked_design.prerequisites {
                 @let title = need.title.as_ref().unwrap_or(&need.slug);
-                span { a href=(chapter_url(&need.slug)) { (title) } }
+                span { a href=(chapter_url(&need.slug)) { (title) } } " "
             }
         }
     };
