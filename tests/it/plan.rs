@@ -133,7 +133,7 @@ fn the_checks_result_starts_with_the_plans_first_task() {
 
 #[test]
 fn the_plan_says_when_due_cards_can_take_longer_than_their_time() {
-    let warns = |doc: &Document| today(doc, 0).pop().unwrap().reason.contains("seven minutes");
+    let warns = |doc: &Document| today(doc, 0).pop().unwrap().reason.contains("7 minutes");
     assert!(warns(&fail_check()));
     assert!(!warns(&take_check(&Document::default(), &["caching"])));
 }

@@ -11,7 +11,7 @@ pub const FLASHCARD_TASK: &str = "review";
 const SESSION_SECS: u32 = 300;
 /// How long due cards can make a session, in seconds. With less, the new cards of one day come due
 /// together and wait, and recall falls below its target (`tests/it/flashcards.rs`).
-const MAX_SESSION_SECS: u32 = 420;
+pub const MAX_SESSION_SECS: u32 = 420;
 /// If the clock is behind a card's previous answer by less than this many seconds (a day), a new
 /// answer is still ordered after it.
 const MAX_CLOCK_ROLLBACK_SECS: u64 = 86_400;

@@ -93,7 +93,9 @@ pub use check::{Check, CheckAnswer, CheckTopic};
 pub use codec::{BOOK_ID, Corruption, MAX_DOCUMENT_BYTES, ParsedDocument, VERSION, parse_document};
 pub use demo::Demo;
 pub use drawing::{UnsavedDrawings, outline_drawing};
-pub use flashcards::{Candidate, CardStatus, FLASHCARD_TASK, FlashcardQueue, SEED_COUNT};
+pub use flashcards::{
+    Candidate, CardStatus, FLASHCARD_TASK, FlashcardQueue, MAX_SESSION_SECS, SEED_COUNT,
+};
 pub use formatting::{
     format_age, format_datetime, format_day, format_iso_date, format_iso_day, parse_iso_date,
     pluralize, weekday,

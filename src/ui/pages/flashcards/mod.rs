@@ -40,7 +40,7 @@ const TERM_SECS: u32 = 12;
 /// The estimated time to review a quiz, in seconds.
 const QUIZ_SECS: u32 = 25;
 /// The estimated time to answer a question or to predict a run, in seconds.
-const QUESTION_SECS: u32 = 45;
+pub(crate) const QUESTION_SECS: u32 = 45;
 
 /// All of the book's flashcards.
 type Cards = StoredValue<Arc<Vec<book::Card>>>;

@@ -6,14 +6,14 @@ use leptos::ev::MouseEvent;
 use leptos::html::{Div, Form};
 use leptos::prelude::*;
 
-use super::plan::Plan;
+use super::plan::{Kind, Plan};
 use super::topics;
 use crate::answer_header::{AnswerHeader, Exit};
 use crate::head::page_title;
 use crate::interactive::{QuizState, mark_quiz};
 use crate::library::{Library, LoadState};
 use crate::markup::HtmlBlock;
-use crate::{form, text};
+use crate::{flashcards, form, text};
 use hb_book::{CheckQuiz, Contents, Curriculum, Quiz};
 use hb_components::dom::browser::{self, query_all_in, target};
 use hb_components::site::navigation::notify_when_ready;
@@ -274,8 +274,10 @@ impl FirstStep {
         let plan = Plan::new(contents, curriculum, doc, time)?;
         let task = plan.next_task()?;
 
-        let period = if task.title.ends_with('?') { "" } else { "." };
-        let advice = format!("Start with “{}{period}” {}", task.title, task.reason);
+        // That task's title is a sentence, such as “6 cards are due.”
+        let title = if task.kind == Kind::Flashcards { flashcards::TITLE } else { &task.title };
+        let period = if title.ends_with('?') { "" } else { "." };
+        let advice = format!("Start with “{title}{period}” {}", task.reason);
         Some(Self { advice, url: task.url.clone() })
     }
 }

@@ -15,11 +15,11 @@ use crate::flashcards;
 use hb_book::{Contents, Curriculum, Level, Topic};
 use hb_study::{
     Activity, Completion, Document, Excerpt, FLASHCARD_MINUTES, FLASHCARD_TASK, Goal, LocalTime,
+    MAX_SESSION_SECS,
 };
 
-/// The most due cards that are sure to fit in the flashcards' five minutes. More can stretch a
-/// session to seven.
-const FEW_CARDS: usize = 6;
+/// The most due cards that are sure to fit in the time that is kept for flashcards.
+const FEW_CARDS: usize = FLASHCARD_MINUTES as usize * 60 / flashcards::QUESTION_SECS as usize;
 
 /// The chapters that every plan covers, because almost every design uses them.
 pub const CORE: [&str; 5] =
@@ -249,23 +249,21 @@ impl Plan {
             return;
         }
 
-        let (title, reason) = match due {
-            0 => {
-                ("Review what you’ve read".to_owned(), "New cards come from the sections you read.")
-            }
-            1 => ("1 card is due".to_owned(), "What you miss comes back until you recall it."),
-            2..=FEW_CARDS => {
-                (format!("{due} cards are due"), "What you miss comes back until you recall it.")
-            }
-            _ => (
-                format!("{due} cards are due"),
-                "With this many, a session can last seven minutes.",
-            ),
+        let title = match due {
+            0 => "Review what you’ve read".to_owned(),
+            1 => "1 card is due".to_owned(),
+            _ => format!("{due} cards are due"),
         };
+        let reason = match due {
+            0 => "New cards come from the sections you read.".to_owned(),
+            1..=FEW_CARDS => "What you miss comes back until you recall it.".to_owned(),
+            _ => format!("With this many, a session can last {} minutes.", MAX_SESSION_SECS / 60),
+        };
+
         let task = Task::new(Kind::Flashcards, FLASHCARD_TASK.to_owned(), doc);
         self.tasks.push(Task {
             title,
-            reason: reason.to_owned(),
+            reason,
             url: flashcards::URL.to_owned(),
             minutes: FLASHCARD_MINUTES,
             day: self.today,
