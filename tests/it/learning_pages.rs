@@ -42,7 +42,7 @@ fn prerenders_new_reader_state() {
         ("/practice/", "Find your weak topics"),
         ("/plan/", "Make my plan"),
         ("/group/", "First meeting"),
-        ("/group/", "Week 6 of 8"),
+        ("/group/", "Week 6: "),
         ("/group/", "needs\u{a0}Redis"),
         ("/", "Prepare for an interview"),
     ] {

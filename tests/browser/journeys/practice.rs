@@ -47,7 +47,8 @@ fn an_answer_and_its_key_points_share_a_laptop_s_window() {
 
         let is_in_view = "[...document.querySelectorAll('.question-text, .answer-check')]
             .map(part => part.getBoundingClientRect())
-            .every(({ top, bottom }) => top >= 0 && bottom <= innerHeight)";
+            .every(({ top, bottom }) => top >= 0 && bottom <= document
+                .querySelector('.answer-review > .answer-bar').getBoundingClientRect().top)";
         session.wait_until("the question, answer, and points are in view", is_in_view).await;
 
         let point = "document.querySelector('.key-points > :last-child').textContent";
