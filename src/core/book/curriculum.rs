@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{CardCatalog, Chapter, Estimate, FollowUp, Heading, Markup};
+use crate::{ActivityCard, CardCatalog, Chapter, Estimate, FollowUp, Heading, Markup};
 
 /// The slug of the chapter that teaches how to approach a design interview.
 pub const METHOD_CHAPTER: &str = "design-interviews";
@@ -23,6 +23,8 @@ pub struct Curriculum {
     pub catalog: CardCatalog,
     /// The topics of the short check, most important first.
     pub check: Vec<CheckTopic>,
+    /// The activities that have no entry of their own above, such as the design challenges.
+    pub activities: Vec<ActivityCard>,
 }
 
 /// A topic that a check can ask about.

@@ -7,9 +7,9 @@ use crate::Route;
 /// Separates the chapter from the anchor in the ID of a section.
 const SECTION_SEPARATOR: char = '.';
 
-/// Defines [`ActivityKind`] from lines of the form `Kind = ("name", "Label")`.
+/// Defines [`ActivityKind`] from lines of the form `Kind = ("name", "Label", prominence)`.
 macro_rules! kinds {
-    ($($(#[$doc:meta])* $kind:ident = ($name:literal, $label:literal),)*) => {
+    ($($(#[$doc:meta])* $kind:ident = ($name:literal, $label:literal, $rank:literal),)*) => {
         /// What an [`Activity`] asks for.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         pub enum ActivityKind {
@@ -33,44 +33,51 @@ macro_rules! kinds {
                     $(Self::$kind => $label,)*
                 }
             }
+
+            /// Ranks it among the tasks of one day of a study plan. The highest names the day.
+            pub const fn prominence(self) -> u8 {
+                match self {
+                    $(Self::$kind => $rank,)*
+                }
+            }
         }
     };
 }
 
 kinds! {
     /// Reading a chapter's main text.
-    Chapter = ("read", "Chapter"),
+    Chapter = ("read", "Chapter", 6),
     /// Reading one section of a chapter. See [`Activity::section`].
-    Section = ("read", "Section"),
+    Section = ("read", "Section", 4),
     /// Finishing a lab's lesson.
-    Lesson = ("lesson", "Lesson"),
+    Lesson = ("lesson", "Lesson", 5),
     /// Answering an interview question.
-    Question = ("question", "Question"),
+    Question = ("question", "Question", 1),
     /// Reading a worked design.
-    WorkedDesign = ("design", "Worked design"),
+    WorkedDesign = ("design", "Worked design", 8),
     /// Attempting a design challenge.
-    DesignChallenge = ("build", "Design challenge"),
+    DesignChallenge = ("build", "Design challenge", 7),
     /// Solving a coding exercise.
-    CodingExercise = ("code", "Coding exercise"),
+    CodingExercise = ("code", "Coding exercise", 7),
     /// A mock interview, whose ID is its worked design's.
-    MockInterview = ("mock", "Mock interview"),
+    MockInterview = ("mock", "Mock interview", 9),
     /// A drill on a chapter's questions.
-    Drill = ("answer", "Question drill"),
+    Drill = ("answer", "Question drill", 1),
     /// Solving some of a chapter's problems.
-    Problems = ("problems", "Problems"),
+    Problems = ("problems", "Problems", 3),
     /// Trying a chapter's missed problem again. Its part is the time of the miss.
-    Retry = ("retry", "Problems"),
+    Retry = ("retry", "Problems", 3),
     /// Reading the section of a chapter or a worked design that teaches a missed point. Its part is
     /// the section's anchor and the day of the miss.
-    Rereading = ("learn", "Section"),
+    Rereading = ("learn", "Section", 4),
     /// A drill on the whole book. Its ID is the day of the reader's interview.
-    FinalDrill = ("final-drill", "Question drill"),
+    FinalDrill = ("final-drill", "Question drill", 1),
     /// Reading the cheat sheets. Its ID is the day of the reader's interview.
-    CheatSheets = ("cheat-sheets", "Cheat sheets"),
+    CheatSheets = ("cheat-sheets", "Cheat sheets", 2),
     /// See [`Activity::FLASHCARDS`].
-    Flashcards = ("review", "Flashcards"),
+    Flashcards = ("review", "Flashcards", 0),
     /// Installing the software for a meeting. Its ID is `<course>.<week>`.
-    Installation = ("install", "Installation"),
+    Installation = ("install", "Installation", 0),
 }
 
 impl ActivityKind {

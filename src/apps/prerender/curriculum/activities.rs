@@ -1,4 +1,4 @@
-//! Lists everything that a study group can assign, with its title and minutes.
+//! Lists everything that a study group can assign or a plan can schedule, with its title and minutes.
 
 use hb_book::{ActivityCard, Book, Chapter, ScenarioCard, SectionCard};
 use hb_route::{Activity, ActivityKind};
@@ -13,6 +13,14 @@ const CHALLENGE_MINUTES: u16 = 15;
 /// Returns the activities of each kind in book order. `lessons` are those of every lab.
 pub fn all(book: &Book, lessons: &[Script]) -> Vec<ActivityCard> {
     ActivityKind::ALL.iter().flat_map(|&kind| of_kind(kind, book, lessons)).collect()
+}
+
+/// Returns the cards that the curriculum doesn't already describe in more detail.
+pub fn for_study_plan(cards: &[ActivityCard]) -> Vec<ActivityCard> {
+    use ActivityKind::{Chapter, CodingExercise, Lesson, Question, Section, WorkedDesign};
+
+    let described = [Chapter, Section, Lesson, Question, WorkedDesign, CodingExercise];
+    cards.iter().filter(|card| !described.contains(&card.activity.kind)).cloned().collect()
 }
 
 fn of_kind(kind: ActivityKind, book: &Book, lessons: &[Script]) -> Vec<ActivityCard> {

@@ -24,6 +24,7 @@ pub fn add(book: &mut Book, lessons: &[Script]) {
         }
     }
     book.courses.activities = activities::all(book, lessons);
+    book.curriculum.activities = activities::for_study_plan(&book.courses.activities);
     book.courses.scenarios = activities::scenarios();
 }
 

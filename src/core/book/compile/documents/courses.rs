@@ -292,33 +292,38 @@ impl<'a> Parser<'a, '_> {
             return None;
         };
 
+        if *kind == ActivityKind::Chapter {
+            return self.reading(id);
+        }
+
+        let activity = Activity::new(*kind, id.text());
+        self.find(&kind.label().to_lowercase(), id, &self.slugs_like(activity.route()))?;
+        Some(activity)
+    }
+
+    /// Returns the slugs of the book's pages of the same sort as `route`.
+    fn slugs_like(&self, route: Route<'_>) -> Vec<&str> {
         let ctx = self.writer.ctx;
-        let (noun, known): (_, Vec<&str>) = match kind {
-            ActivityKind::Chapter | ActivityKind::Section => return self.reading(id),
-            ActivityKind::Lesson => ("lesson", self.assignable.lessons.clone()),
-            ActivityKind::WorkedDesign => {
-                ("worked design", ctx.worked_designs.iter().copied().collect())
+        match route {
+            Route::Lesson(_) => self.assignable.lessons.clone(),
+            Route::WorkedDesign(_) => ctx.worked_designs.iter().copied().collect(),
+            Route::DesignChallenge(_) => ctx.design_challenges.clone(),
+            Route::CodingExercise(_) => ctx.exercises.clone(),
+            Route::Experiment(_) => ctx.experiments.iter().copied().collect(),
+            Route::Reference(_) => ctx.pages.iter().copied().collect(),
+            // A lab's first lesson has the lab's ID.
+            Route::Lab(_) => {
+                let lessons = self.assignable.lessons.iter().copied();
+                lessons.filter(|slug| ctx.catalog.lab(slug).is_some()).collect()
             }
-            ActivityKind::DesignChallenge => ("design challenge", ctx.design_challenges.clone()),
-            ActivityKind::CodingExercise => ("coding exercise", ctx.exercises.clone()),
-            ActivityKind::Question => {
+            Route::Question(_) => {
                 let questions =
                     self.assignable.chapters.iter().flat_map(|chapter| &chapter.questions);
-                ("question", questions.map(|question| question.id.as_str()).collect())
+                questions.map(|question| question.id.as_str()).collect()
             }
-            // These aren't assignable.
-            ActivityKind::MockInterview
-            | ActivityKind::Drill
-            | ActivityKind::Problems
-            | ActivityKind::Retry
-            | ActivityKind::Rereading
-            | ActivityKind::FinalDrill
-            | ActivityKind::CheatSheets
-            | ActivityKind::Flashcards
-            | ActivityKind::Installation => return None,
-        };
-        self.find(noun, id, &known)?;
-        Some(Activity::new(*kind, id.text()))
+            // On a page without a slug, such as the drill, an activity's ID names a chapter.
+            _ => ctx.chapters.keys().copied().collect(),
+        }
     }
 
     /// Parses `replication` or `replication#lag`.

@@ -33,8 +33,6 @@ const DRILL_MINUTES: u16 = 9;
 const PROBLEM_COUNT: usize = 2;
 const PROBLEM_MINUTES: u16 = 10;
 const RETRY_MINUTES: u16 = 6;
-/// The time for a design challenge's first stage.
-const CHALLENGE_MINUTES: u16 = 15;
 const DEBRIEF_MINUTES: u16 = 10;
 const CHEAT_SHEET_MINUTES: u16 = 10;
 
@@ -400,12 +398,14 @@ impl<'a> Builder<'a> {
 
     fn add_challenge(&mut self, problem: &WorkedDesignCard) {
         let Some(id) = &problem.challenge else { return };
+        let Some(task) = self.task(Activity::new(ActivityKind::DesignChallenge, id)) else {
+            return;
+        };
 
         let task = Task {
             title: problem.name.clone(),
             reason: "Build the design, and test it under load.".to_owned(),
-            minutes: CHALLENGE_MINUTES,
-            ..Task::new(Activity::new(ActivityKind::DesignChallenge, id), self.doc)
+            ..task
         };
         let needs = self.design_parts(problem).into_iter().map(|part| part.activity).collect();
         self.add(Candidate { needs, ..Candidate::new(task, Optional) });
@@ -517,6 +517,16 @@ impl<'a> Builder<'a> {
         times.sort_unstable();
         let done_at = times.get(count - 1).copied();
         Task { done_at, checked_at: task.checked_at.filter(is_since_miss), ..task }
+    }
+
+    /// Returns a task with the title and the minutes of one of [`Curriculum::activities`].
+    fn task(&self, activity: Activity) -> Option<Task> {
+        let card = self.curriculum.activities.iter().find(|card| card.activity == activity)?;
+        Some(Task {
+            title: card.title.clone(),
+            minutes: card.minutes,
+            ..Task::with_steps(activity, &card.steps, self.doc)
+        })
     }
 
     fn standing(&self, chapter: &str) -> Standing {

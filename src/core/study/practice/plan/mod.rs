@@ -160,7 +160,8 @@ impl Plan {
         }
 
         // Among equals, `min_by_key` returns the first, and `max_by_key` the last.
-        let Some(task) = self.on(day).min_by_key(|task| Reverse(task.prominence())) else {
+        let rank = |task: &&Task| Reverse(task.activity.kind.prominence());
+        let Some(task) = self.on(day).min_by_key(rank) else {
             return "Rest";
         };
         match task.activity.kind {

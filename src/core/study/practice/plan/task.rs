@@ -64,22 +64,6 @@ impl Task {
         }
     }
 
-    /// Ranks it among its day's tasks. The highest names the day.
-    pub(super) const fn prominence(&self) -> u8 {
-        match self.activity.kind {
-            ActivityKind::Flashcards | ActivityKind::Installation => 0,
-            ActivityKind::Question | ActivityKind::Drill | ActivityKind::FinalDrill => 1,
-            ActivityKind::CheatSheets => 2,
-            ActivityKind::Problems | ActivityKind::Retry => 3,
-            ActivityKind::Section | ActivityKind::Rereading => 4,
-            ActivityKind::Lesson => 5,
-            ActivityKind::Chapter => 6,
-            ActivityKind::DesignChallenge | ActivityKind::CodingExercise => 7,
-            ActivityKind::WorkedDesign => 8,
-            ActivityKind::MockInterview => 9,
-        }
-    }
-
     /// Returns its kind and its title, as in `Lesson: Quorums`.
     #[must_use]
     pub fn full_title(&self) -> String {
