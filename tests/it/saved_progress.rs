@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 
 use hb_book::{RubricPoint, Segment};
 use hb_sim::link;
-use hb_study::groups::GroupPlan;
+use hb_study::groups::{GroupPlan, Relation};
 use hb_study::interviews::{List, Note};
 use hb_study::reading::parse_position;
 use hb_study::time::LocalTime;
@@ -240,8 +240,8 @@ fn open_link(fragment: &str) -> Vec<FullMeeting> {
     assert_eq!(plan.check(&BOOK.courses), Ok(Vec::new()));
 
     let plan = plan.completed(&BOOK.courses);
-    assert_eq!(plan.fragment(), fragment);
-    assert!(!SAVED.conflicts_with(&plan) && !SAVED.needs_new_link(&plan));
+    assert_eq!(SAVED.group_plan(&plan.id).unwrap().fragment(), plan.fragment());
+    assert!(SAVED.relation_of(&plan) == Relation::Current && !SAVED.needs_new_link(&plan));
 
     let full_meetings = plan.full_meetings(&BOOK.courses);
     for assignment in
@@ -256,12 +256,15 @@ fn open_link(fragment: &str) -> Vec<FullMeeting> {
 fn the_course_opens_with_its_dates_and_every_response() {
     let full_meetings = open_link(&format!("course={}", old_text("plan", "course")));
     assert_eq!(full_meetings.len(), 8);
-    assert_eq!(full_meetings[7].meeting.day, "2027-03-04");
+    assert_eq!(
+        Some(full_meetings[7].meeting.start.as_ref().unwrap().day),
+        hb_study::time::parse_iso_date("2027-03-04")
+    );
 
     let mut shown = Vec::new();
     for full_meeting in full_meetings {
         assert_eq!(full_meeting.agenda()[0].id, "demo.1");
-        let participants = SAVED.participants(full_meeting.meeting.key());
+        let participants = SAVED.participants(&full_meeting.meeting.key);
         assert_eq!(participants[0].name, "Ada");
         shown.extend(full_meeting.meeting.with_answered_questions(&participants).questions);
     }
@@ -272,6 +275,6 @@ fn the_course_opens_with_its_dates_and_every_response() {
 fn a_single_meeting_opens_with_its_designs() {
     let full_meetings = open_link(&format!("meeting={}", old_text("group", "2027-04-01")));
     assert!(
-        SAVED.participants(full_meetings[0].meeting.key())[0].designs.contains_key("ticket-sale")
+        SAVED.participants(&full_meetings[0].meeting.key)[0].designs.contains_key("ticket-sale")
     );
 }

@@ -19,7 +19,8 @@ const MAX_YEAR: u16 = 9999;
 /// The time at which the reader's day ends (4 a.m.), in seconds after midnight.
 const DAY_ROLLOVER_SECS: i64 = 4 * 3_600;
 
-const DAY_SECS: i64 = 86_400;
+/// The length of a day in seconds, ignoring changes of the UTC offset.
+pub const DAY_SECS: i64 = 86_400;
 
 /// A point in time in the reader's time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

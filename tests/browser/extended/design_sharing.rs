@@ -4,7 +4,7 @@ use hb_components::dom::url_codec;
 use hb_design::{DesignChallenge, link};
 use hb_service_sim::{Arrivals, DesignFile, FaultKind};
 use hb_study::Document;
-use hb_study::groups::Meeting;
+use hb_study::groups::GroupPlan;
 use serde_json::json;
 
 use crate::extended::your_data::CAPTURE_DOWNLOADS;
@@ -220,9 +220,11 @@ fn meeting_compares_members_designs() {
         session.click("[data-command=edit]").await;
         session.find(".group-list a[href='design/ticket-sale/']").await;
 
-        let (meeting, _) = Meeting::parse("1/2027-01-14/design=ticket-sale/end").unwrap();
-        for (name, design) in [("<b>Ada</b>", &*payload(4, 0)), ("Ben", "damaged")] {
+        let link = session.eval_string("location.hash.slice(1)").await;
+        let meeting = GroupPlan::parse(&link).unwrap().unwrap().0.meetings().remove(0);
+        for (id, name, design) in [(1, "<b>Ada</b>", &*payload(4, 0)), (2, "Ben", "damaged")] {
             let doc = Document::default().save_design(ID, design, 1);
+            let doc = doc.merged(&doc.ensure_member_id(id, 1));
             let answers = doc.merged(&doc.set_my_name(name, 1)).export_responses(
                 &meeting,
                 &Courses::default(),

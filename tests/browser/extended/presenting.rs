@@ -101,7 +101,7 @@ fn a_hands_on_scenario_shows_its_instructions() {
         lab::open_run(&session, "raft", "scenario=isolate").await;
         session.find(".lab-prompt.is-hands-on").await;
         session.click("[data-command=full-screen]").await;
-        session.find(".is-presenting [data-command=add-to-meeting]").await;
+        session.find(".is-presenting [data-command=ask]").await;
 
         let has_prompt = "document.querySelector('.lab-prompt').checkVisibility()";
         session.expect("the instructions are shown", has_prompt).await;

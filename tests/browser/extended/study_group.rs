@@ -1,7 +1,7 @@
 //! Tests for study groups: meeting links that list what to prepare, answers returned as links, and
 //! the resulting agenda.
 
-use hb_study::groups::Meeting;
+use hb_study::groups::{Addition, Demo, GroupPlan};
 use hb_study::{Document, Grade};
 use serde_json::json;
 
@@ -26,27 +26,28 @@ fn question_id() -> &'static str {
     &cards.find(|card| card.chapter == chapter_slug()).unwrap().id
 }
 
-fn meeting() -> Meeting {
-    let list = format!("1/2027-01-14/read={}/answer={}/end", chapter_slug(), question_id());
-    Meeting::parse(&list).unwrap().0
+fn meeting() -> GroupPlan {
+    let link = format!("meeting=1/2027-01-14/read={}/answer={}/end", chapter_slug(), question_id());
+    GroupPlan::parse(&link).unwrap().unwrap().0
 }
 
 /// Returns the URL of the group page for the test meeting.
 fn meeting_url() -> String {
-    format!("{PAGE}#meeting={}", meeting().to_text())
+    format!("{PAGE}#{}", meeting().fragment())
 }
 
 /// Returns the contents of an answers file from someone who missed the question.
-fn answers_file(name: &str) -> String {
+fn answers_file(id: u64, name: &str) -> String {
     let now = 1_799_000_000_000;
     let mut document = Document::default().set_my_name(name, now);
+    document.merge(&document.ensure_member_id(id, now));
     document = document.merged(&document.record_review(
         &format!("question/{}", question_id()),
         Grade::Missed,
         now,
     ));
     document = document.merged(&document.set_my_answer(question_id(), "It <b>depends</b>.", now));
-    document.export_responses(&meeting(), &Courses::default(), now).to_text()
+    document.export_responses(&meeting().meetings()[0], &Courses::default(), now).to_text()
 }
 
 fn includes(selector: &str, text: &str) -> String {
@@ -80,7 +81,7 @@ fn meeting_link_opens_for_another_user() {
 
         session.click("[data-command=copy-link]").await;
         let link = wait_for_copy(&session, 1).await;
-        let is_moved = "document.querySelectorAll('.group-own li').length === 1";
+        let is_moved = "!document.querySelector('.group-own li')";
         session.expect("the meeting isn’t also on its first date", is_moved).await;
 
         switch_user(&session).await;
@@ -108,9 +109,7 @@ fn a_member_of_a_single_meeting_is_led_back_to_it() {
         session.wait_for_text("main", "Next for your meeting").await;
 
         session.open(PAGE).await;
-        let is_in_view =
-            "document.querySelector('.group-own li')?.getBoundingClientRect().bottom < innerHeight";
-        session.wait_until("the meeting is on the first screen", is_in_view).await;
+        session.wait_for_text(".group-head", "January 15, 2099").await;
     });
 }
 
@@ -150,6 +149,7 @@ fn a_member_sees_the_details_the_agenda_and_their_partner() {
 fn an_older_meeting_opens_its_lesson() {
     browser().run_test(|session| async move {
         session.open("/group/#meeting=1/2027-01-14/read=caching/try=cache/end").await;
+        session.click("[data-item='demo.1'] summary").await;
         session.click(".group-agenda a[href^='lesson/']").await;
         session.find(".lesson[data-step='1']").await;
     });
@@ -159,15 +159,15 @@ fn an_older_meeting_opens_its_lesson() {
 fn an_older_link_keeps_the_changes_to_a_meeting() {
     browser().run_test(|session| async move {
         session.open("/about/").await;
-        let document = Document::default().adopt_link(&meeting().into(), 1);
-        let today = hb_study::time::parse_iso_date(&meeting().day).unwrap();
-        let (edited, _) = document.with_demo("saga;at=1ms", today).unwrap();
-        store_progress(&session, &document.save_group_plan(&edited, 2).to_text()).await;
+        let mut edited = meeting();
+        let demo = Addition::Demo(Demo::from_run("saga;at=1ms").unwrap());
+        edited.meeting_mut("2027-01-14").unwrap().add(demo).unwrap();
+        store_progress(&session, &Document::default().save_group_plan(&edited, 2).to_text()).await;
 
         session.open(&meeting_url()).await;
-        session.find(".group-agenda li:first-child a[href^='lab/saga/']").await;
+        session.wait_for_text(".group-agenda li:first-child", "Saga").await;
         session.click("[data-command=use-link]").await;
-        let is_replaced = "!document.querySelector('.group-agenda a')";
+        let is_replaced = "!document.querySelector('.group-agenda .group-item')";
         session.wait_until("the link’s version is shown", is_replaced).await;
     });
 }
@@ -221,7 +221,7 @@ fn imported_answer_files_produce_agenda() {
             for (const text of {}) given.items.add(new File([text], 'a.json'));
             field.files = given.files;
             field.dispatchEvent(new Event('change', {{ bubbles: true }}));",
-            json!([answers_file("Ada"), answers_file("Ben"), "{\"cut".to_owned()])
+            json!([answers_file(1, "Ada"), answers_file(2, "Ben"), "{\"cut".to_owned()])
         );
         session.execute(&script).await;
         let has_import_status =
@@ -267,9 +267,9 @@ fn corrupt_links_show_recovery_advice() {
 fn saved_meeting_is_listed_on_next_visit() {
     browser().run_test(|session| async move {
         session.open("/about/").await;
-        let document = Document::default().adopt_link(&meeting().into(), 1);
+        let document = Document::default().adopt_link(&meeting(), 1);
         store_progress(&session, &document.to_text()).await;
-        session.open(PAGE).await;
+        session.open("/group/#courses").await;
         session.click(".group-own .card-grid a").await;
         let day = includes(".group h2", "January 14, 2027");
         session.wait_until("the meeting opens", &day).await;

@@ -25,7 +25,6 @@ fn send_one_adapted_meeting(width: u32, height: u32) {
     const WEEK: &str = ".card-grid [href$='#reading-ddia-replication']";
     const QUESTION: &str = "How far behind are <b>our</b> replicas, at worst?";
     const READING: &str = "DDIA ch. 5, pages 151–167";
-    const DEMOS: &str = "[...document.querySelectorAll('.group-agenda a')].map(link => link.href)";
 
     browser().with_script(MOCK_CLIPBOARD).run_test(move |session| async move {
         session.set_viewport(width, height).await;
@@ -58,8 +57,7 @@ fn send_one_adapted_meeting(width: u32, height: u32) {
         session.wait_for_text(".group-head h2", "Replication").await;
         session.wait_for_text(".group-prepare", READING).await;
         session.wait_for_text(".group-agenda", QUESTION).await;
-        let demos = session.eval_strings(DEMOS).await;
-        assert!(demos.len() == 1 && demos[0].contains("/lab/quorum/"), "{demos:?}");
+        session.wait_for_text(".group-agenda li:first-child", "Quorums").await;
         let is_alone =
             "!document.querySelector('[data-week], .course-offer, .group-head .eyebrow')";
         session.expect("there are no other meetings", is_alone).await;
@@ -130,10 +128,10 @@ fn the_editor_stays_on_its_meeting_which_can_then_stand_alone() {
 
         session.click("[data-command=edit]").await;
         session.click("[data-command=alone]").await;
-        let is_alone = "location.hash.startsWith('#meeting=1/2099-01-08/from=eight-weeks:repl')
+        let is_alone = "location.hash.includes('/2099-01-08/from=eight-weeks:replication')
             && !document.querySelector('[data-week]')";
         session.wait_until("the meeting stands alone", is_alone).await;
-        session.find(".group-agenda a[href^='lab/saga/']").await;
+        session.wait_for_text("[data-item='demo.1']", "Saga").await;
     });
 }
 
@@ -144,11 +142,14 @@ fn an_older_link_says_which_edits_no_longer_apply() {
         session.open(&format!("{course}/edit=1/week=scaling/skip=second-server/end")).await;
         session.wait_for_text("[data-part=outdated]", "removing “second-server”").await;
 
-        session.click(".group-lead > summary").await;
+        session.click("[data-command=edit]").await;
         session.find("[data-command=drop-outdated]:not([hidden])").await;
         session.click("[data-command=drop-outdated]").await;
         session
-            .wait_until("the link drops the edit", "location.hash.endsWith('/edit=2/end')")
+            .wait_until(
+                "the link drops the edit",
+                "location.hash.includes('/edit=2/') && !location.hash.includes('skip')",
+            )
             .await;
     });
 }
@@ -229,8 +230,6 @@ fn a_member_follows_the_link_of_a_course_that_the_leader_changed() {
             .await;
 
         session.goto(&links[0]).await;
-        session.wait_for_text(".group-notice", "differs").await;
-        session.open("/group/").await;
         session.wait_for_text(".group-head", "Week 1 of 7").await;
     });
 }
@@ -278,7 +277,7 @@ fn a_lab_leads_back_to_the_slide_that_opened_it() {
         session.set_viewport(1280, 720).await;
         session.open("/group/#meeting=1/2099-01-01/from=eight-weeks:replication/end").await;
         session.click("[data-command=present]").await;
-        for number in 2..=4 {
+        for number in 2..=3 {
             session.click(".presenter [data-command=next]").await;
             wait_for_slide(&session, number).await;
         }
@@ -286,7 +285,7 @@ fn a_lab_leads_back_to_the_slide_that_opened_it() {
         session.click(".slide a[href^='lab/']").await;
         session.wait_for_text(".lab-origin", "Back to the slides").await;
         session.click(".lab-origin").await;
-        wait_for_slide(&session, 4).await;
+        wait_for_slide(&session, 3).await;
     });
 }
 
@@ -362,7 +361,7 @@ fn a_member_sees_no_answer_in_either_course_without_asking() {
         .every(item => item.querySelector('.group-round p')
             && !item.querySelector('.lab-mount:not([data-ready])'))";
     const SHOWS_RESULT: &str = "[...document.querySelectorAll(
-        '.group-demo :is(.scene-stats, .scene-callout, .lab-outcome)')]
+        '.group-demo :is(.scene-stats, .scene-callout, .lab-outcome, .inline-lab-links a)')]
         .some(part => part.checkVisibility({ visibilityProperty: true }))";
     const OPEN_ANSWERS: &str = "window.before = document.querySelector('.group-screen').innerText;
         for (const fold of document.querySelectorAll('.group-reveal')) fold.open = true";
@@ -412,7 +411,7 @@ fn a_remote_leads_a_whole_meeting() {
         .every(part => part.scrollHeight <= part.clientHeight + 1)";
     const LABEL: &str = "document.querySelector('.slide .eyebrow').textContent";
     const SHOWS_RESULT: &str = "[...document.querySelectorAll(
-        '.slide :is(.scene-stats, .scene-callout, .lab-outcome)')]
+        '.slide :is(.scene-stats, .scene-callout, .lab-outcome, .inline-lab-links a)')]
         .some(part => part.checkVisibility({ visibilityProperty: true }))";
 
     browser().run_test(|session| async move {
@@ -425,7 +424,6 @@ fn a_remote_leads_a_whole_meeting() {
             let label = session.eval_string(LABEL).await;
             if label.starts_with("Demo") {
                 session.find(".slide .scene").await;
-                session.find(".slide a[href^='lab/']").await;
                 session.expect("nothing gives away the vote", &format!("!{SHOWS_RESULT}")).await;
             } else if label.starts_with("Another vote") {
                 session.find(".slide .scene").await;

@@ -65,7 +65,7 @@ fn remove_acts_once_and_can_be_undone_after_a_reload() {
         let draft = "document.querySelector('[data-set=question]')?.value === 'not added yet'";
         session.wait_until("the editor is open, with its draft", draft).await;
 
-        session.execute("document.querySelector('header a[href=\"group/\"]').click()").await;
+        session.execute("document.querySelector('.group-own a').click()").await;
         session.find(".course-offer").await;
         session.back().await;
         session.wait_until("Back returns to the editor", draft).await;
@@ -111,7 +111,7 @@ fn a_course_is_postponed_once_and_leaving_it_can_be_undone() {
         session.wait_for_text(".presenter-position", "3 of").await;
         session.click(".presenter [data-command=exit]").await;
 
-        session.click("[data-command=leave-course]").await;
+        session.click("[data-command=leave-group]").await;
         session.find(".course-offer").await;
         session.click("[data-command=undo-discard]").await;
         session.wait_for_text(".group-when", "January 8, 2099").await;
@@ -125,7 +125,9 @@ fn a_link_that_replaced_the_leader_s_edits_can_be_undone() {
         session.click("[data-command=postpone]").await;
         session.wait_for_text(".group-when", "January 8, 2099").await;
 
-        session.execute("location.hash = 'course=1/eight-weeks/5f3a9c/2099-03-05/end'").await;
+        session
+            .execute("location.hash = 'course=1/eight-weeks/5f3a9c/2099-03-05/edit=1/end'")
+            .await;
         session.click("[data-command=use-link]").await;
         session.wait_for_text(".course-weeks", "March 5").await;
         session.click("[data-command=undo-discard]").await;

@@ -12,6 +12,7 @@ mod downloads;
 mod everyday_use;
 mod experiment;
 mod figure_links;
+mod groups;
 mod home;
 mod hub;
 mod lab_cache;

@@ -1,30 +1,17 @@
 //! Tests the book's own courses, as a study group's link changes them.
 
-use hb_book::{Courses, LiveScene};
-use hb_pages::groups::calendar::to_ics;
+use super::{NOW, calendar, clock, courses, open};
+use hb_book::LiveScene;
+use hb_route::ActivityKind;
 use hb_sim::{Run, link};
 use hb_study::Document;
-use hb_study::groups::{Demo, GroupPlan, Meeting};
-
-use crate::plan::BOOK;
-use hb_route::ActivityKind;
-use hb_study::groups::{FullMeeting, Slide, Subject};
+use hb_study::groups::{Addition, Demo, FullMeeting, GroupPlan, Refusal, Slide, Subject};
+use hb_study::time::parse_iso_date;
 
 const START: &str = "course=1/eight-weeks/5f3a9c/2027-01-14";
-/// Monday, January 11, 2027.
-const TODAY: i64 = 20_829;
-/// 09:00 UTC on that day, in milliseconds since the Unix epoch.
-const NOW: u64 = 1_799_658_000_000;
 
-fn courses() -> &'static Courses {
-    &BOOK.courses
-}
-
-/// Returns the plan in an undamaged link.
-fn open(fragment: &str) -> GroupPlan {
-    let (plan, warnings) = GroupPlan::parse(&link::normalize(fragment)).unwrap().unwrap();
-    assert_eq!(warnings, [""; 0]);
-    plan.completed(courses())
+fn demo(run: &str) -> Demo {
+    Demo::from_run(run).unwrap()
 }
 
 /// Returns the plan in a link to the eight-week course that has these fields.
@@ -73,8 +60,7 @@ fn every_week_is_50_minutes_with_a_short_list_to_prepare() {
 
 /// Returns DDIA's week on replication, as a single meeting.
 fn replication_alone() -> GroupPlan {
-    let template = Some(("reading-ddia".to_owned(), "replication".to_owned()));
-    Document::default().plan_alone(Meeting { template, ..Meeting::default() }, TODAY)
+    open("meeting=2/alone/2027-01-14/from=reading-ddia:replication/end")
 }
 
 #[test]
@@ -84,11 +70,11 @@ fn the_same_edits_reach_the_link_of_a_course_and_of_a_single_meeting() {
         let before = plan.full_meetings(courses()).remove(0);
         assert_eq!(before.reading(), "DDIA, “Replication.”");
 
-        let meeting = plan.meeting_mut("2027-01-14").unwrap();
+        let meeting = plan.meeting_mut(&before.meeting.key).unwrap();
         meeting.reading = Some("DDIA ch. 5, pages 151–167".to_owned());
         meeting.own_questions.push("What’s our lag, in ms?".to_owned());
         meeting.unassign(&before.meeting.assigned()[0]);
-        assert!(before.add_demo(meeting, "quorum;at=1ms", "wrong-follower"));
+        before.add_demo(meeting, demo("quorum;at=1ms"), Some("wrong-follower")).unwrap();
 
         let full_meetings = open(&plan.fragment()).full_meetings(courses());
         assert_eq!(full_meetings.len(), meeting_count);
@@ -112,7 +98,7 @@ fn the_same_edits_reach_the_link_of_a_course_and_of_a_single_meeting() {
 #[test]
 fn a_meeting_can_lose_its_outside_reading() {
     let mut plan = replication_alone();
-    plan.meeting_mut("2027-01-14").unwrap().reading = Some(String::new());
+    plan.meeting_mut("alone").unwrap().reading = Some(String::new());
     assert_eq!(open(&plan.fragment()).full_meetings(courses())[0].reading(), "");
 }
 
@@ -122,11 +108,11 @@ fn every_offered_scenario_survives_a_link_and_opens_without_a_notice() {
     for scenario in &courses().scenarios {
         let run = &scenario.run;
         assert_eq!(
-            open(&format!("meeting=1/2027-01-14/try={run}/end")).meetings()[0].runs,
-            [&**run]
+            open(&format!("meeting=1/2027-01-14/try={run}/end")).meetings()[0].demos[0].run(),
+            run
         );
 
-        let lab = hb_labs::lab(Demo::parse(run).lab()).unwrap();
+        let lab = hb_labs::lab(demo(run).lab()).unwrap();
         assert!(link::decode(lab, run).notices.is_empty(), "{run}");
     }
 }
@@ -148,7 +134,7 @@ fn links_from_before_meetings_had_templates_are_unchanged() {
         ),
     ] {
         let plan = open(link);
-        assert_eq!(plan.fragment(), link);
+        assert_eq!(open(&plan.fragment()), plan);
 
         let items = plan.full_meetings(courses())[0].agenda();
         assert_eq!(Vec::from_iter(items.into_iter().map(|item| item.id)).join(" "), agenda);
@@ -258,7 +244,7 @@ fn each_week_has_its_own_check_mark_for_what_to_install() {
     let titles: Vec<_> = installations.iter().map(|installation| &installation.title).collect();
     assert_eq!(titles, ["Install Redis", "Install etcd", "Install Redis"]);
 
-    let doc = Document::default().check_off(&installations[0].activity, true, NOW);
+    let doc = Document::default().check_off(&installations[0].activity, true, 1);
     let done: Vec<_> = installations.iter().map(|each| doc.is_done(&each.activity, &[])).collect();
     assert_eq!(done, [true, false, false]);
 }
@@ -276,27 +262,36 @@ fn says_which_course_or_week_the_book_lacks() {
 
 #[test]
 fn a_link_keeps_the_question_of_every_added_demo() {
-    let mut doc = Document::default().adopt_link(&plan(""), 1);
+    let mut plan = plan("");
     for run in ["saga;note=Who%20pays%3F;at=1ms", "quorum;note=Is%20it%20stale%3F;at=1ms"] {
-        let (edited, _) = doc.with_demo(run, TODAY).unwrap();
-        doc = doc.merged(&doc.save_group_plan(&edited, 2));
+        plan.meeting_mut("5f3a9c.scaling").unwrap().add(Addition::Demo(demo(run))).unwrap();
     }
 
-    let fragment = link::normalize(&GroupPlan::from(doc.course().unwrap()).fragment());
-    let (received, _) = GroupPlan::parse(&fragment).unwrap().unwrap();
-    let runs = &received.completed(courses()).full_meetings(courses())[0].meeting.runs;
-    let questions: Vec<_> = runs.iter().filter_map(|run| Demo::parse(run).question()).collect();
-    assert_eq!(questions, ["Who pays?", "Is it stale?"]);
+    let demos = open(&plan.fragment()).meetings().remove(0).demos;
+    assert_eq!(
+        Vec::from_iter(demos.iter().map(|demo| &demo.question)),
+        ["Who pays?", "Is it stale?"]
+    );
 }
 
-/// Knows only New York, whose clocks go forward on March 14, 2027, at 07:00 UTC.
-fn zone_offset(zone: &str, at: i64) -> Option<i64> {
-    let hours = if at < 1_805_007_600 { -5 } else { -4 };
-    (zone == "America/New_York").then_some(hours * 3_600)
+#[test]
+fn a_demo_is_added_once_and_at_the_end() {
+    let mut plan = plan("/week=scaling/ask=why/mock=chat");
+    let mut add = || {
+        let before = plan.full_meetings(courses()).remove(0);
+        before.add_demo(plan.meeting_mut(&before.meeting.key).unwrap(), demo("saga;at=1ms"), None)
+    };
+    assert_eq!([add(), add()], [Ok(()), Err(Refusal::Duplicate)]);
+
+    let agenda = open(&plan.fragment()).full_meetings(courses())[0].agenda();
+    assert_eq!(
+        Vec::from_iter(agenda.iter().rev().take(3).map(|item| &item.id)),
+        ["demo.1", "mock", "ask.1"]
+    );
 }
 
 fn export(fields: &str) -> String {
-    to_ics(courses(), &plan(fields), "https://a.org/", NOW, zone_offset)
+    calendar(&plan(fields))
 }
 
 #[test]
@@ -313,10 +308,9 @@ fn the_calendar_has_every_meeting_in_utc() {
 #[test]
 fn the_calendar_follows_daylight_saving_time() {
     let mut plan = plan("/time=0500/zone=_41merica_2f_4eew_5f_59ork");
-    let GroupPlan::Course(schedule) = &mut plan else { panic!() };
-    schedule.start = "2027-03-07".to_owned();
+    plan.set_day(parse_iso_date("2027-03-07").unwrap(), &clock(NOW, "UTC"));
 
-    let text = to_ics(courses(), &plan, "https://a.org/", NOW, zone_offset);
+    let text = calendar(&plan);
     for start in ["DTSTART:20270307T100000Z", "DTSTART:20270314T090000Z"] {
         assert!(text.contains(start), "{start}: {text}");
     }
@@ -382,7 +376,10 @@ fn a_link_to_the_earlier_course_keeps_its_dates_and_its_own_items() {
     );
 
     let week = &before[1];
-    assert_eq!((&*week.meeting.day, &*week.meeting.time), ("2027-01-21", "18:30"));
+    assert_eq!(
+        week.meeting.start.as_ref().unwrap().to_string(),
+        "Thursday, January 21, 2027, 6:30 p.m."
+    );
     assert_eq!(week.agenda()[0].id, "demo.1");
     assert_eq!(week.item("partition-plan").unwrap().minutes, 30);
     for own in ["crdts.sets", "explain-the-ring"] {

@@ -19,7 +19,7 @@ const MIN_DISCUSSION_MINUTES: u16 = 10;
 /// An agenda item that follows from what a meeting lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ChosenItem {
-    /// A demo, by index into the meeting's runs.
+    /// A demo, by index into the meeting's demos.
     Demo(usize),
     /// One of the leader's own questions, by its index.
     Question(usize),
@@ -52,11 +52,11 @@ impl Meeting {
         let ids_of = |item: fn(usize) -> ChosenItem, count: usize| {
             Vec::from_iter((0..count).map(|index| item(index).id()))
         };
-        let demos = ids_of(ChosenItem::Demo, self.runs.len());
+        let demos = ids_of(ChosenItem::Demo, self.demos.len());
         let questions = ids_of(ChosenItem::Question, self.own_questions.len());
 
         let later = if let Some(index) = demos.iter().position(|other| other == id) {
-            self.runs.remove(index);
+            self.demos.remove(index);
             &demos[index..]
         } else if let Some(index) = questions.iter().position(|other| other == id) {
             self.own_questions.remove(index);
@@ -83,7 +83,7 @@ impl Meeting {
 /// save time, since the leader can do that.
 #[must_use]
 pub fn agenda(meeting: &Meeting) -> Vec<(u16, ChosenItem)> {
-    let demos = (0..meeting.runs.len()).map(|index| (DEMO_MINUTES, ChosenItem::Demo(index)));
+    let demos = (0..meeting.demos.len()).map(|index| (DEMO_MINUTES, ChosenItem::Demo(index)));
     let questions = (0..meeting.own_questions.len())
         .map(|index| (QUESTION_MINUTES, ChosenItem::Question(index)));
     let designs = meeting.challenge.is_some().then_some((DESIGN_MINUTES, ChosenItem::Designs));
@@ -97,7 +97,7 @@ pub fn agenda(meeting: &Meeting) -> Vec<(u16, ChosenItem)> {
     let remaining = MEETING_MINUTES.saturating_sub(planned);
     if remaining >= MIN_DISCUSSION_MINUTES || !meeting.questions.is_empty() {
         let minutes = remaining.max(MIN_DISCUSSION_MINUTES);
-        items.insert(meeting.runs.len(), (minutes, ChosenItem::Discussion));
+        items.insert(meeting.demos.len(), (minutes, ChosenItem::Discussion));
     }
     items
 }
@@ -131,11 +131,11 @@ const fn weakness_score(grade: Option<Grade>) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::groups::QuestionResponse;
+    use crate::groups::{Demo, QuestionResponse};
 
-    fn meeting(questions: usize, runs: usize) -> Meeting {
-        let names = |count: usize| (0..count).map(|index| index.to_string()).collect();
-        Meeting { questions: names(questions), runs: names(runs), ..Meeting::default() }
+    fn meeting(questions: usize, demos: usize) -> Meeting {
+        let questions = (0..questions).map(|index| index.to_string()).collect();
+        Meeting { questions, demos: vec![Demo::default(); demos], ..Meeting::default() }
     }
 
     /// Creates a participant with the given grade for each question, in order.

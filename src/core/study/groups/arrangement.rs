@@ -67,24 +67,35 @@ impl Arrangement {
             Rearrange::MoveDown | Rearrange::Remove => return None,
         }
 
-        if order == defaults {
-            order.clear();
-        }
-        Some(Self { order, removed })
+        let mut arrangement = Self { order: Vec::new(), removed };
+        arrangement.set_order(order, defaults);
+        Some(arrangement)
     }
 
-    /// Puts `new` in the place of `old`, which can still be restored. If the list has no other
-    /// entry named `old`, this only restores `new`.
-    pub fn replace(&mut self, old: &str, new: &str, defaults: &[String]) {
-        self.removed.retain(|id| id != new);
+    /// Puts the IDs in this order.
+    pub(super) fn set_order(&mut self, order: Vec<String>, defaults: &[String]) {
+        self.order = if order == defaults { Vec::new() } else { order };
+    }
 
+    /// Returns the leader's order, which is empty if it's the original one.
+    pub(super) fn order(&self) -> &[String] {
+        &self.order
+    }
+
+    /// Returns the IDs that the leader has removed.
+    pub(super) fn removed(&self) -> &[String] {
+        &self.removed
+    }
+
+    /// Puts `new` in the place of `old`, which can still be restored, or else at the end.
+    pub(super) fn place(&mut self, new: &str, old: Option<&str>, defaults: &[String]) {
         let mut order = self.all(defaults);
         order.retain(|id| id != new);
-        if let Some(index) = order.iter().position(|id| id == old) {
-            order.insert(index, new.to_owned());
-            self.order = order;
-            self.removed.push(old.to_owned());
-        }
+
+        let index = order.iter().position(|id| Some(id.as_str()) == old);
+        self.removed.extend(index.and_then(|index| order.get(index)).cloned());
+        order.insert(index.unwrap_or(order.len()), new.to_owned());
+        self.set_order(order, defaults);
     }
 
     /// Iterates over the IDs that it mentions.

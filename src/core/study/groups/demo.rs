@@ -1,97 +1,104 @@
-//! A lab that is shown at a meeting.
-//!
-//! A meeting keeps a run's note in an `ask` field, escaped like its own free text. Reading a link
-//! preserves the percent escapes of only one `note`, and a meeting can have several runs.
+//! A lab that a leader shows at a meeting, with their own words about it.
 
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-
-use super::link_text::{escape, unescape, url_decode};
+use super::link_text::{Fields, escape, store, unescape, url_decode};
 use crate::document::limits::{is_url_text, is_valid_id};
 
-const NOTE_FIELD: &str = "note=";
-const ASK_FIELD: &str = "ask=";
-/// What a run's note escapes.
-const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_');
-
-/// One of a meeting's demos.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Demo<'a> {
-    /// The first lesson of the lab with this ID.
-    Lesson(&'a str),
-    /// A run, such as `quorum;scenario=stale`.
-    Run(&'a str),
+/// One of a meeting's demos. Its words are plain text, and empty if the leader hasn't written them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Demo {
+    /// A run without its note, such as `quorum;scenario=stale`, or a lab's ID alone for its lesson.
+    run: String,
+    /// Its title on the agenda and the slides.
+    pub title: String,
+    /// The question for the room.
+    pub question: String,
+    /// The answer.
+    pub answer: String,
 }
 
-impl<'a> Demo<'a> {
-    /// Reads a run, or else a lab's ID.
+impl Demo {
+    /// Reads a run's link, whose note becomes the question. Returns `None` unless it names a lab
+    /// and can be part of a group's link.
     #[must_use]
-    pub fn parse(text: &'a str) -> Self {
-        if text.contains(';') { Self::Run(text) } else { Self::Lesson(text) }
+    pub fn from_run(link: &str) -> Option<Self> {
+        let mut question = String::new();
+        let mut fields = Vec::new();
+        for field in link.split(';') {
+            match field.split_once('=') {
+                Some(("note", note)) => question = url_decode(note).trim().to_owned(),
+                // This is where a group's link of format 1 has the note.
+                Some(("ask", note)) => question = unescape(note)?,
+                // A meeting decides how its demos play.
+                Some(("watch", _)) => {}
+                _ => fields.push(field),
+            }
+        }
+
+        let demo = Self { run: fields.join(";"), question, ..Self::default() };
+        let is_valid = is_valid_id(demo.lab()) && is_url_text(&demo.run) && !demo.run.contains('/');
+        is_valid.then_some(demo)
+    }
+
+    /// Returns its run as a link, without a note.
+    #[must_use]
+    pub fn run(&self) -> &str {
+        &self.run
+    }
+
+    /// Returns whether it's a lab's first lesson, and not a run.
+    #[must_use]
+    pub fn is_lesson(&self) -> bool {
+        !self.run.contains(';')
     }
 
     /// Returns its lab's ID.
     #[must_use]
-    pub fn lab(self) -> &'a str {
-        let (Self::Lesson(text) | Self::Run(text)) = self;
-        text.split_once(';').map_or(text, |(lab, _)| lab)
+    pub fn lab(&self) -> &str {
+        self.run.split(';').next().unwrap_or_default()
     }
 
     /// Returns the ID of the visualization that it names.
     #[must_use]
-    pub fn visualization(self) -> Option<&'a str> {
-        self.fields().find_map(|field| field.strip_prefix("view="))
+    pub fn visualization(&self) -> Option<&str> {
+        self.run.split(';').find_map(|field| field.strip_prefix("view="))
     }
 
-    /// Returns its question for the room, as plain text.
+    /// Returns its run where the leader paused it, or at its start if that would show the outcome.
     #[must_use]
-    pub fn question(self) -> Option<String> {
-        unescape(self.fields().find_map(|field| field.strip_prefix(ASK_FIELD))?)
+    pub fn question_run(&self) -> String {
+        let pause = self.run.split(';').find_map(|field| field.strip_prefix("at="));
+        self.run_at(pause.filter(|at| *at != "end").unwrap_or("0ms"))
     }
 
-    /// Returns it as a run link, with its question as the note.
+    /// Returns its run at the end.
     #[must_use]
-    pub fn link(self) -> String {
-        let restore = |field: &str| match field.strip_prefix(ASK_FIELD).and_then(unescape) {
-            Some(note) => {
-                format!("{NOTE_FIELD}{}", utf8_percent_encode(&note, ESCAPED))
-            }
-            None => field.to_owned(),
+    pub fn outcome_run(&self) -> String {
+        self.run_at("end")
+    }
+
+    fn run_at(&self, time: &str) -> String {
+        let fields = self.run.split(';').filter(|field| !field.starts_with("at="));
+        format!("{};at={time}", Vec::from_iter(fields).join(";"))
+    }
+
+    /// Adds its fields to a link.
+    pub(super) fn write(&self, fields: &mut Fields) {
+        fields.add("try", &self.run);
+        fields.add("try-title", &escape(&self.title));
+        fields.add("try-ask", &escape(&self.question));
+        fields.add("try-answer", &escape(&self.answer));
+    }
+
+    /// Reads one of the fields that follow its run in a link. Returns `false` if it's invalid.
+    pub(super) fn read(&mut self, name: &str, value: &str) -> bool {
+        let text = match name {
+            "try-title" => &mut self.title,
+            "try-ask" => &mut self.question,
+            "try-answer" => &mut self.answer,
+            _ => return false,
         };
-        self.fields().map(restore).collect::<Vec<_>>().join(";")
+        store(text, unescape(value))
     }
-
-    /// Like [`Self::link`], at the start of the run if it would otherwise show the outcome.
-    #[must_use]
-    pub fn question_link(self) -> String {
-        self.link().replace(";at=end", ";at=0ms")
-    }
-
-    /// Like [`Self::link`], at the end of the run.
-    #[must_use]
-    pub fn outcome_link(self) -> String {
-        let link = self.link();
-        let fields = link.split(';').filter(|field| !field.starts_with("at="));
-        fields.chain(["at=end"]).collect::<Vec<_>>().join(";")
-    }
-
-    fn fields(self) -> impl Iterator<Item = &'a str> {
-        let (Self::Lesson(text) | Self::Run(text)) = self;
-        text.split(';')
-    }
-}
-
-/// Returns whether `run` names a lab and can be used as a slash-delimited link segment.
-fn is_valid_run(run: &str) -> bool {
-    is_valid_id(Demo::parse(run).lab()) && is_url_text(run) && !run.contains('/')
-}
-
-/// Returns a run link in the form that a meeting keeps, or `None` if it's invalid.
-pub(super) fn parse_run(run: &str) -> Option<String> {
-    let protect = |field: &str| match field.strip_prefix(NOTE_FIELD) {
-        Some(note) => ASK_FIELD.to_owned() + &escape(url_decode(note).trim()),
-        None => field.to_owned(),
-    };
-    is_valid_run(run).then(|| run.split(';').map(protect).collect::<Vec<_>>().join(";"))
 }
 
 #[cfg(test)]
@@ -99,16 +106,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn keeps_a_note_without_percent_escapes() {
-        let link = "saga;seed=1;note=Who%20pays%3F;at=5ms";
-        let kept = parse_run(link).unwrap();
-        assert_eq!(kept, "saga;seed=1;ask=_57ho.pays_3f;at=5ms");
+    fn a_runs_note_becomes_the_question() {
+        for note in ["note=Who%20pays%3F", "ask=_57ho.pays_3f"] {
+            let demo =
+                Demo::from_run(&format!("saga;seed=1;{note};watch=together;at=5ms")).unwrap();
+            assert_eq!((demo.run(), &*demo.question), ("saga;seed=1;at=5ms", "Who pays?"));
+        }
+    }
 
-        let demo = Demo::parse(&kept);
-        assert_eq!(demo.question().as_deref(), Some("Who pays?"));
-        assert_eq!(demo.link(), link);
-        assert_eq!(demo.outcome_link(), link.replace("5ms", "end"));
-        assert_eq!(demo.question_link(), link);
-        assert_eq!(Demo::parse("saga;at=end").question_link(), "saga;at=0ms");
+    #[test]
+    fn the_question_is_never_beside_the_outcome() {
+        for (run, paused) in [
+            ("saga;at=5ms", "saga;at=5ms"),
+            ("saga;at=end", "saga;at=0ms"),
+            ("saga", "saga;at=0ms"),
+        ] {
+            let demo = Demo::from_run(run).unwrap();
+            assert_eq!(demo.question_run(), paused);
+            assert_eq!(demo.outcome_run(), "saga;at=end");
+        }
     }
 }

@@ -2,8 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{ChosenItem, GroupPlan, Meeting, Participant, agenda, rank_by_weakness};
-use crate::time::parse_iso_date;
+use super::{
+    Addition, BookTitles, ChosenItem, Demo, GroupPlan, Meeting, Participant, Refusal, agenda,
+    rank_by_weakness,
+};
 use hb_book::{Courses, ItemKind, Markup, Round, Week, WeekItem};
 use hb_route::{Activity, ActivityKind};
 
@@ -121,12 +123,6 @@ pub struct Installation {
 }
 
 impl FullMeeting {
-    /// Returns whether it's on or after `today`, in days since the Unix epoch. A meeting without a
-    /// valid date is never upcoming.
-    pub fn is_upcoming(&self, today: i64) -> bool {
-        parse_iso_date(&self.meeting.day).is_some_and(|day| day >= today)
-    }
-
     /// Returns the course's summary of the week, unless it describes an item that was removed.
     pub fn about(&self) -> Option<String> {
         let week = self.week.as_ref()?;
@@ -201,19 +197,27 @@ impl FullMeeting {
         ids.iter().filter_map(|id| self.item(id)).collect()
     }
 
-    /// Adds a run to `changes`, which are the leader's changes to this meeting. It takes the place
-    /// and the minutes of the item `replaced`, if there is one. Returns `false` if the run is
-    /// invalid or doesn't fit.
-    pub fn add_demo(&self, changes: &mut Meeting, run: &str, replaced: &str) -> bool {
-        changes.add_run(run);
-        let Some(index) = changes.runs.iter().position(|other| other == run) else {
-            return false;
-        };
+    /// Adds a demo to `changes`, which are the leader's changes to this meeting. It takes the place
+    /// and the minutes of the item `replaced`, or else comes last.
+    ///
+    /// # Errors
+    /// Fails as [`Meeting::add`] does.
+    pub fn add_demo(
+        &self,
+        changes: &mut Meeting,
+        demo: Demo,
+        replaced: Option<&str>,
+    ) -> Result<(), Refusal> {
+        let id = ChosenItem::Demo(changes.demos.len()).id();
+        changes.add(Addition::Demo(demo))?;
 
-        let id = ChosenItem::Demo(index).id();
-        changes.agenda.replace(replaced, &id, &self.item_ids());
-        changes.minutes.extend(self.item(replaced).map(|item| (id, item.minutes)));
-        true
+        let mut with_demo = self.clone();
+        with_demo.meeting.demos.clone_from(&changes.demos);
+        changes.agenda.place(&id, replaced, &with_demo.item_ids());
+        changes
+            .minutes
+            .extend(replaced.and_then(|old| self.item(old)).map(|old| (id, old.minutes)));
+        Ok(())
     }
 
     /// Returns the slides for the whole meeting. Its questions come weakest first.
@@ -253,12 +257,24 @@ impl FullMeeting {
 }
 
 impl GroupPlan {
-    /// Returns it with its course's weeks as this book has them, since a link leaves them out.
+    /// Returns it with its course's weeks and titles as this book has them, since a link leaves
+    /// them out.
     #[must_use]
     pub fn completed(mut self, courses: &Courses) -> Self {
-        if let Self::Course(schedule) = &mut self {
+        if let Some(schedule) = self.schedule_mut() {
             let course = courses.course(&schedule.course);
             schedule.course_weeks = course.map(|course| course.week_ids()).unwrap_or_default();
+        }
+
+        self.titles = BookTitles::default();
+        let meetings = self.meetings().into_iter().chain(self.skipped_meetings());
+        for template in meetings.filter_map(|meeting| meeting.template) {
+            if let Some((course, week)) =
+                courses.course(&template.0).zip(find_week(courses, &template))
+            {
+                self.titles.course.clone_from(&course.short_title);
+                self.titles.weeks.insert(week.id.clone(), week.title.clone());
+            }
         }
         self
     }
@@ -300,7 +316,7 @@ impl GroupPlan {
     pub fn drop_outdated_edits(&mut self, courses: &Courses) {
         for full_meeting in self.full_meetings(courses) {
             let current = full_meeting.item_ids();
-            if let Some(meeting) = self.meeting_mut(&full_meeting.meeting.day) {
+            if let Some(meeting) = self.meeting_mut(&full_meeting.meeting.key) {
                 meeting.agenda.retain(&current);
                 meeting.minutes.retain(|id, _| current.contains(id));
             }

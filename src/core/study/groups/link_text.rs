@@ -1,21 +1,25 @@
-//! The syntax that meeting links and course links share: `1/…/name=value/name=a,b/end`.
+//! The syntax that meeting links and course links share: `2/…/name=value/name=a,b/end`.
 //!
 //! The first number is the format version. The trailing `end` distinguishes a complete link from a
 //! truncated one. In free text, a space is `.` and anything else but a lowercase letter or a digit
 //! is `_` and two hex digits per byte, since reading a link undoes percent escapes and capitals.
 
 use std::fmt::Display;
+use std::str::Split;
 
 use percent_encoding::percent_decode_str;
 
+use crate::document::hash;
 use crate::document::limits::{is_url_text, is_valid_id};
 
 /// The link format version. Increment it when an older release would misread new links.
-const VERSION: u64 = 1;
+const VERSION: u64 = 2;
 /// The maximum number of characters of invalid input quoted in a warning.
 const MAX_QUOTED_CHARS: usize = 40;
 /// The maximum number of assignments, of weeks, and of agenda items that a link can list.
 pub const MAX_LISTED: usize = 60;
+/// Keeps six hex digits of a hash.
+const SHORT_ID_MASK: u64 = 0xff_ffff;
 
 /// A link that is being written. Fields with no value are left out.
 #[derive(Debug, Default)]
@@ -35,11 +39,6 @@ impl Fields {
         self.add(name, &items.join(","));
     }
 
-    /// Adds the number of edits, if there have been any.
-    pub fn add_revision(&mut self, revision: u32) {
-        self.add_list("edit", (revision > 0).then_some(revision));
-    }
-
     /// Adds `fields` after a field that says what they apply to, unless they are empty.
     pub fn add_group(&mut self, name: &str, value: &str, fields: &Self) {
         if !fields.0.is_empty() {
@@ -54,19 +53,33 @@ impl Fields {
     }
 }
 
-/// Returns the parts of a link after its version. There are none if it doesn't start with a
-/// version.
+/// The parts of a link after its version. There are none if it doesn't start with a version.
+pub struct Parts<'a> {
+    /// The link's format, or 0 if it names none.
+    pub version: u64,
+    rest: Split<'a, char>,
+}
+
+impl<'a> Iterator for Parts<'a> {
+    type Item = &'a str;
+
+    fn next(&mut self) -> Option<&'a str> {
+        self.rest.next().filter(|_| self.version > 0)
+    }
+}
+
+/// Splits a link into its parts.
 ///
 /// # Errors
 /// Returns a message for the reader if the link is from a newer release.
-pub fn parts(text: &str) -> Result<impl Iterator<Item = &str>, String> {
-    let mut parts = text.split('/');
-    let version = parts.next().and_then(|version| version.parse::<u64>().ok());
-    if version.is_some_and(|version| version > VERSION) {
+pub fn parts(text: &str) -> Result<Parts<'_>, String> {
+    let mut rest = text.split('/');
+    let version = rest.next().and_then(|version| version.parse().ok()).unwrap_or(0);
+    if version > VERSION {
         let advice = "Reload the page and open it again.";
         return Err(format!("This link was created by a newer version of the book. {advice}"));
     }
-    Ok(parts.filter(move |_| version.is_some()))
+    Ok(Parts { version, rest })
 }
 
 /// What was wrong with a link's fields.
@@ -140,12 +153,10 @@ pub fn parse_id(text: &str) -> Option<String> {
     (is_valid_id(text) && !text.contains('/')).then(|| text.to_owned())
 }
 
-/// Turns `1830` into `18:30`.
-pub fn parse_time(digits: &str) -> Option<String> {
-    let (hour, minute) = digits.split_at_checked(2).filter(|(_, minute)| minute.len() == 2)?;
-    let hour = hour.parse::<u8>().ok().filter(|hour| *hour < 24)?;
-    let minute = minute.parse::<u8>().ok().filter(|minute| *minute < 60)?;
-    Some(format!("{hour:02}:{minute:02}"))
+/// Returns an ID that is short enough for a link, such as `5f3a9c`, from any bytes.
+#[must_use]
+pub fn short_id(bytes: &[u8]) -> String {
+    format!("{:06x}", hash(bytes) & SHORT_ID_MASK)
 }
 
 /// Escapes free text.

@@ -1,28 +1,15 @@
 //! A study group meeting, whether it stands alone or is a week of a course. It has a date, the
 //! course's meeting that it starts from, and what the leader has added and changed.
-//!
-//! It is encoded in a link as text that a person can read and fix by hand:
-//!
-//! ```text
-//! 1/2027-01-14/from=eight-weeks:sagas/answer=gone-comment/try=quorum;scenario=stale/end
-//! ```
-//!
-//! A demo (`try`) is a run, or a lab's ID alone for its lesson. The `link_text` module has the
-//! syntax.
 
 use std::collections::BTreeMap;
 
-use super::demo::parse_run;
-use super::link_text::{
-    self, Fields, MAX_LISTED, append, escape, parse_id, parse_time, store, unescape,
-};
+use super::link_text::{Fields, MAX_LISTED, append, escape, parse_id, store, unescape};
 use super::schedule::{DAYS_PER_WEEK, Interval};
-use super::{Arrangement, Demo, format_assignment, parse_assignment};
-use crate::time::{format_iso_day, parse_iso_date};
+use super::{Arrangement, Demo, ReaderClock, Start, format_assignment, parse_assignment};
 use hb_book::ITEM_MINUTES;
 use hb_route::{Activity, ActivityKind};
 
-/// The maximum number of chapters, of questions, and of runs in a meeting.
+/// The maximum number of chapters, of questions, and of demos in a meeting.
 pub const MAX_ITEMS: usize = 12;
 
 /// How a link says that the leader has cleared the outside reading. Escaped text has no hyphens.
@@ -32,27 +19,22 @@ const THURSDAY: i64 = 0;
 /// The fewest days before a new meeting, which leaves time to read.
 const MIN_LEAD_DAYS: i64 = 2;
 
-/// A meeting date and what to prepare for it.
+/// A meeting and what to prepare for it. Its plan fills in the first four fields.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Meeting {
-    /// The date, as in `2027-01-14`.
-    pub day: String,
-    /// Its group and week, as in `5f3a9c.sagas`, if it's part of a course. It isn't in a
-    /// meeting's link.
-    pub week_key: Option<String>,
-    /// How often its course meets. It isn't in a meeting's link either.
-    pub interval: Interval,
-    /// The IDs of the course and the week whose preparation and agenda it starts from.
-    pub template: Option<(String, String)>,
-    /// The local time, as in `18:30`, or empty.
-    pub time: String,
-    /// The leader's time zone, as in `America/New_York`, or empty. An older meeting has a name
-    /// such as `Eastern Standard Time`.
-    pub zone: String,
-    /// The leader's title, or empty.
-    pub title: String,
+    /// What identifies it in responses and calendars: its plan's ID, and in a course its week's,
+    /// as in `5f3a9c.sagas`.
+    pub key: String,
+    /// When it starts, unless it's only a preview.
+    pub start: Option<Start>,
+    /// How often its course meets, if it's part of one.
+    pub interval: Option<Interval>,
     /// The leader's note, such as where to meet, or empty.
     pub note: String,
+    /// The IDs of the course and the week whose preparation and agenda it starts from.
+    pub template: Option<(String, String)>,
+    /// The leader's title, or empty.
+    pub title: String,
     /// What to read outside this book, in place of the template's outside reading.
     pub reading: Option<String>,
     /// The template's assignments that the leader has removed.
@@ -63,8 +45,8 @@ pub struct Meeting {
     pub chapters: Vec<String>,
     /// The IDs of the questions to answer.
     pub questions: Vec<String>,
-    /// The demos to try, in the format of [`Demo::parse`].
-    pub runs: Vec<String>,
+    /// The leader's own demos.
+    pub demos: Vec<Demo>,
     /// The ID of the design challenge to attempt.
     pub challenge: Option<String>,
     /// The slug of the worked design for mock interviews in pairs.
@@ -77,16 +59,52 @@ pub struct Meeting {
     pub agenda: Arrangement,
     /// The minutes for each agenda item whose length has been changed, by its ID.
     pub minutes: BTreeMap<String, u16>,
-    /// The number of times that it has been edited.
-    pub revision: u32,
+}
+
+/// Something of the leader's own for a meeting's agenda.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Addition {
+    /// A demo.
+    Demo(Demo),
+    /// A question for the room, as plain text.
+    Question(String),
+}
+
+/// Why a meeting didn't take an [`Addition`]. It displays as a sentence for the leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Refusal {
+    /// It has the same one.
+    #[error("That’s already on the agenda.")]
+    Duplicate,
+    /// It has as many demos as it can.
+    #[error("A meeting can have {MAX_ITEMS} demos of your own. Remove one first.")]
+    TooManyDemos,
+    /// Its group's link can't hold any more.
+    #[error("That’s too much for the group’s link. Remove something first.")]
+    LinkTooLong,
 }
 
 impl Meeting {
-    /// Returns what identifies it in responses and calendars. That is the date of a single
-    /// meeting.
+    /// Returns the ID of the week that it starts from.
     #[must_use]
-    pub fn key(&self) -> &str {
-        self.week_key.as_deref().unwrap_or(&self.day)
+    pub fn week(&self) -> Option<&str> {
+        self.template.as_ref().map(|(_, week)| week.as_str())
+    }
+
+    /// Returns whether it has a date, and that is [over](Start::is_over).
+    #[must_use]
+    pub fn is_over(&self, clock: &ReaderClock) -> bool {
+        self.start.as_ref().is_some_and(|start| start.is_over(clock))
+    }
+
+    /// Returns its [wall time](Start::wall_time) for the reader, which orders any group's meetings.
+    pub(super) fn reader_time(&self, clock: &ReaderClock) -> Option<i64> {
+        Some(self.start.as_ref()?.for_reader(clock).wall_time())
+    }
+
+    /// Returns it without what its plan filled in.
+    pub(super) fn unscheduled(self) -> Self {
+        Self { key: String::new(), start: None, interval: None, note: String::new(), ..self }
     }
 
     /// Returns the members in groups of two, except that the last has three if one is left over.
@@ -95,9 +113,9 @@ impl Meeting {
     pub fn pairs(&self) -> Vec<Vec<&str>> {
         let mut names: Vec<&str> = self.members.iter().map(String::as_str).collect();
 
-        // Without a valid date, the names aren't rotated.
-        let days_apart = DAYS_PER_WEEK * i64::from(self.interval.weeks());
-        let round = parse_iso_date(&self.day).map(|day| day / days_apart);
+        // Without a date, the names aren't rotated.
+        let days_apart = DAYS_PER_WEEK * self.interval.unwrap_or_default().weeks();
+        let round = self.start.as_ref().map(|start| start.day / days_apart);
         let round = round.and_then(|round| usize::try_from(round).ok()).unwrap_or(0);
 
         // As in a round-robin tournament, the first stays in place and the others rotate.
@@ -131,10 +149,8 @@ impl Meeting {
     /// Returns everything to prepare, in the order to do it.
     #[must_use]
     pub fn preparation(&self) -> Vec<Activity> {
-        let lessons = self.runs.iter().filter_map(|run| match Demo::parse(run) {
-            Demo::Lesson(lab) => Some(Activity::new(ActivityKind::Lesson, lab)),
-            Demo::Run(_) => None,
-        });
+        let lessons = self.demos.iter().filter(|demo| demo.is_lesson());
+        let lessons = lessons.map(|demo| Activity::new(ActivityKind::Lesson, demo.lab()));
         let challenge =
             self.challenge.iter().map(|id| Activity::new(ActivityKind::DesignChallenge, id));
 
@@ -180,21 +196,39 @@ impl Meeting {
         }
     }
 
-    /// Serializes the meeting in the format accepted by [`Meeting::parse`].
-    #[must_use]
-    pub fn to_text(&self) -> String {
-        self.fields().finish(&self.day)
+    /// Adds one of the leader's own items to the agenda.
+    ///
+    /// # Errors
+    /// Fails if it has that item already, or has no room.
+    pub fn add(&mut self, addition: Addition) -> Result<(), Refusal> {
+        match addition {
+            Addition::Demo(demo) => {
+                // One run can serve two questions, but losing its note doesn't make it a new demo.
+                let is_same = |other: &Demo| {
+                    other.run() == demo.run()
+                        && (demo.question.is_empty() || other.question == demo.question)
+                };
+                if self.demos.iter().any(is_same) {
+                    return Err(Refusal::Duplicate);
+                }
+                if self.demos.len() >= MAX_ITEMS {
+                    return Err(Refusal::TooManyDemos);
+                }
+                self.demos.push(demo);
+            }
+            Addition::Question(question) if self.own_questions.contains(&question) => {
+                return Err(Refusal::Duplicate);
+            }
+            Addition::Question(question) => self.own_questions.push(question),
+        }
+        Ok(())
     }
 
-    /// Returns the fields of its link, which are everything but the date.
-    pub(crate) fn fields(&self) -> Fields {
-        let mut fields = Fields::default();
+    /// Adds what the leader has chosen to a link. A demo (`try`) is followed by its own fields.
+    pub(super) fn write(&self, fields: &mut Fields) {
         let template = self.template.iter().map(|(course, week)| format!("{course}:{week}"));
         fields.add_list("from", template);
-        fields.add("time", &self.time.replace(':', ""));
-        fields.add("zone", &escape(&self.zone));
         fields.add("title", &escape(&self.title));
-        fields.add("note", &escape(&self.note));
 
         if let Some(reading) = self.reading.as_deref().map(escape) {
             fields.add("reading", if reading.is_empty() { NO_READING } else { &reading });
@@ -205,55 +239,23 @@ impl Meeting {
         fields.add_list("assign", self.assignments.iter().map(format_assignment));
         fields.add_list("members", self.members.iter().map(|name| escape(name)));
         fields.add_list("ask", self.own_questions.iter().map(|question| escape(question)));
-        for run in &self.runs {
-            fields.add("try", run);
+        for demo in &self.demos {
+            demo.write(fields);
         }
         fields.add_list("design", &self.challenge);
         fields.add_list("mock", &self.mock);
 
-        self.agenda.write(&mut fields);
+        self.agenda.write(fields);
         let minutes = self.minutes.iter().map(|(id, minutes)| format!("{id}:{minutes}"));
         fields.add_list("minutes", minutes);
-        fields.add_revision(self.revision);
-        fields
-    }
-
-    /// Adds a run unless it is already listed. Returns `false` if it is invalid or doesn't fit.
-    pub fn add_run(&mut self, run: &str) -> bool {
-        append(&mut self.runs, [parse_run(run)], MAX_ITEMS)
-    }
-
-    /// Parses a meeting, returning it with a warning for each problem in the text.
-    ///
-    /// # Errors
-    /// If the text is unusable, returns a user-facing message that explains why and what to do.
-    pub fn parse(text: &str) -> Result<(Self, Vec<String>), String> {
-        let mut parts = link_text::parts(text)?;
-        let Some(day) = parts.next().filter(|day| parse_iso_date(day).is_some()) else {
-            let advice = "Ask the sender to resend it.";
-            return Err(format!("This link has no meeting date and may be truncated. {advice}"));
-        };
-
-        let mut meeting = Self { day: day.to_owned(), ..Self::default() };
-        let damage = link_text::read_fields(parts, |name, value| meeting.read(name, value));
-
-        let mut warnings = damage.warnings;
-        if damage.is_truncated {
-            let advice = "Ask the sender to resend it.";
-            warnings.push(format!("This link is truncated, so something may be missing. {advice}"));
-        }
-        Ok((meeting, warnings))
     }
 
     /// Reads one field of a link. Returns `false` if any of it is invalid.
-    pub(crate) fn read(&mut self, name: &str, value: &str) -> bool {
+    pub(super) fn read(&mut self, name: &str, value: &str) -> bool {
         let items = value.split(',');
         match name {
             "from" => store(&mut self.template, parse_template(value).map(Some)),
-            "time" => store(&mut self.time, parse_time(value)),
-            "zone" => store(&mut self.zone, unescape(value)),
             "title" => store(&mut self.title, unescape(value)),
-            "note" => store(&mut self.note, unescape(value)),
             "reading" if value == NO_READING => store(&mut self.reading, Some(Some(String::new()))),
             "reading" => store(&mut self.reading, unescape(value).map(Some)),
             "drop" => append(&mut self.dropped, items.map(parse_assignment), MAX_LISTED),
@@ -264,11 +266,16 @@ impl Meeting {
                 append(&mut self.assignments, items.map(parse_other_assignment), MAX_LISTED)
             }
             "members" => store(&mut self.members, items.map(unescape).collect()),
-            "try" => self.add_run(value),
+            "try" => {
+                let demo = Demo::from_run(value).filter(|_| self.demos.len() < MAX_ITEMS);
+                demo.map(|demo| self.demos.push(demo)).is_some()
+            }
+            _ if name.starts_with("try-") => {
+                self.demos.last_mut().is_some_and(|demo| demo.read(name, value))
+            }
             "design" => store(&mut self.challenge, parse_id(value).map(Some)),
             "mock" => store(&mut self.mock, parse_id(value).map(Some)),
             "minutes" => store(&mut self.minutes, items.map(parse_minutes).collect()),
-            "edit" => store(&mut self.revision, value.parse().ok()),
             _ => self.agenda.read(name, value),
         }
     }
@@ -292,44 +299,56 @@ fn parse_minutes(text: &str) -> Option<(String, u16)> {
     Some((parse_id(id)?, minutes))
 }
 
-/// Returns the first Thursday that leaves time to read. `today` is in days since the Unix epoch.
+/// Returns the first Thursday that leaves time to read. Both are in days since the Unix epoch.
 #[must_use]
-pub fn next_thursday(today: i64) -> String {
+pub const fn next_thursday(today: i64) -> i64 {
     let earliest = today + MIN_LEAD_DAYS;
-    let thursday = earliest + (THURSDAY - earliest).rem_euclid(DAYS_PER_WEEK);
-    format_iso_day(thursday)
+    earliest + (THURSDAY - earliest).rem_euclid(DAYS_PER_WEEK)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::document::limits::is_url_text;
+    use crate::groups::testing::{day, plan, start};
 
-    const LINK: &str = "1/2027-01-14/read=replication,caching/answer=gone-comment\
-                        /try=quorum;v=1;do=90ms:write:n2,130ms:crash:n1;at=end/try=saga/end";
+    fn demo(run: &str) -> Addition {
+        Addition::Demo(Demo::from_run(run).unwrap())
+    }
 
     #[test]
     fn default_date_is_thursday_with_lead_time() {
         // January 11, 2027 is a Monday.
-        assert_eq!(next_thursday(20_829), "2027-01-14");
-        assert_eq!(next_thursday(20_830), "2027-01-14");
-        assert_eq!(next_thursday(20_831), "2027-01-21");
-        assert_eq!(next_thursday(20_832), "2027-01-21");
+        for (today, thursday) in [(11, 14), (12, 14), (13, 21), (14, 21)] {
+            let [today, thursday] = [today, thursday].map(|date| day(&format!("2027-01-{date}")));
+            assert_eq!(next_thursday(today), thursday);
+        }
     }
 
     #[test]
-    fn adds_each_run_once_until_full() {
-        let mut meeting = Meeting::default();
-        assert!(meeting.add_run("saga;seed=1") && meeting.add_run("saga;seed=1"));
-        assert_eq!(meeting.runs, ["saga;seed=1"]);
+    fn refuses_an_item_that_it_has() {
+        for addition in [demo("saga;note=Why;at=1ms"), Addition::Question("Why?".to_owned())] {
+            let mut meeting = Meeting::default();
+            assert_eq!(meeting.add(addition.clone()), Ok(()));
+            assert_eq!(meeting.add(addition), Err(Refusal::Duplicate));
+        }
+    }
 
-        let all_fit = (0..=MAX_ITEMS).all(|seed| meeting.add_run(&format!("saga;seed={seed}")));
-        assert!(!all_fit);
+    #[test]
+    fn refuses_a_demo_once_it_is_full() {
+        let mut meeting = Meeting::default();
+        let mut results =
+            (0..=MAX_ITEMS).map(|seed| meeting.add(demo(&format!("saga;seed={seed}"))));
+        assert_eq!(
+            results.position(|result| result == Err(Refusal::TooManyDemos)),
+            Some(MAX_ITEMS)
+        );
     }
 
     #[test]
     fn prepares_a_lesson_but_not_a_run_and_ends_with_code() {
-        let (mut meeting, _) = Meeting::parse(LINK).unwrap();
+        let link = "meeting=1/2027-01-14/read=replication,caching/answer=gone-comment\
+                    /try=quorum;at=end/try=saga/end";
+        let mut meeting = plan(link).meetings().remove(0);
         for text in ["code:echo", "replication", "crdts.sets", "lesson:saga"] {
             meeting.assign(parse_assignment(text).unwrap());
         }
@@ -342,39 +361,10 @@ mod tests {
     }
 
     #[test]
-    fn meeting_round_trips() {
-        let (meeting, warnings) = Meeting::parse(LINK).unwrap();
-        assert_eq!(warnings, Vec::<String>::new());
-        assert_eq!(meeting.to_text(), LINK);
-        assert_eq!(meeting.chapters, ["replication", "caching"]);
-        assert_eq!(meeting.runs.len(), 2);
-    }
-
-    #[test]
-    fn free_text_round_trips_without_percent_escapes() {
-        let meeting = Meeting {
-            day: "2027-01-14".to_owned(),
-            time: "08:05".to_owned(),
-            zone: "GMT+05:45".to_owned(),
-            title: "Week 2: caches/queues_100% <b>".to_owned(),
-            note: "Room 4.\nhttps://a.org/x?y=1+2;end".to_owned(),
-            reading: Some("DDIA ch. 5, pages 151–167".to_owned()),
-            own_questions: vec!["Why, exactly?".to_owned(), "A/B?".to_owned()],
-            mock: Some("chat".to_owned()),
-            members: vec!["Zoë, Jr.".to_owned(), "Ben".to_owned()],
-            ..Meeting::default()
-        };
-
-        let text = meeting.to_text();
-        assert!(is_url_text(&text) && !text.contains(['%', '+', ';', 'W']), "{text}");
-        assert_eq!(Meeting::parse(&text), Ok((meeting, Vec::new())));
-    }
-
-    #[test]
     fn four_members_meet_everyone_in_three_weeks() {
-        let pairs = |day: &str, names: &str| {
+        let pairs = |date: &str, names: &str| {
             let members = names.chars().map(String::from).collect();
-            let meeting = Meeting { day: day.to_owned(), members, ..Meeting::default() };
+            let meeting = Meeting { start: Some(start(date, "")), members, ..Meeting::default() };
             meeting.pairs().iter().map(|pair| pair.concat()).collect::<Vec<_>>()
         };
 
@@ -392,53 +382,11 @@ mod tests {
     }
 
     #[test]
-    fn ignores_a_repeated_field_with_a_warning() {
-        for (first, second) in [
-            ("design=chat", "design=feed"),
-            ("mock=chat", "mock=feed"),
-            ("time=1830", "time=0900"),
-            ("members=ana,ben", "members=cy"),
-        ] {
-            let link = format!("1/2027-01-14/{first}/{second}/end");
-            let (meeting, warnings) = Meeting::parse(&link).unwrap();
-
-            assert_eq!(meeting.to_text(), format!("1/2027-01-14/{first}/end"));
-            assert_eq!(warnings, [format!("Ignored “{second}” because it isn’t valid here.")]);
+    fn partners_swap_roles_at_any_interval() {
+        for field in ["", "/every=2", "/every=4"] {
+            let fields = format!("{field}/week=a/members=x,y/week=b/members=x,y");
+            let meetings = plan(&format!("course=1/basics/a/2027-03-01{fields}/end")).meetings();
+            assert_ne!(meetings[0].pairs(), meetings[1].pairs(), "{field}");
         }
-    }
-
-    #[test]
-    fn ignores_appended_parameters() {
-        assert_eq!(Meeting::parse(&format!("{LINK};from=chat")), Meeting::parse(LINK));
-    }
-
-    #[test]
-    fn parses_truncated_link_with_warning() {
-        let (meeting, warnings) = Meeting::parse(&LINK[..60]).unwrap();
-        assert_eq!(meeting.chapters, ["replication", "caching"]);
-        assert_eq!(warnings.len(), 1);
-        assert!(warnings[0].contains("truncated"), "{warnings:?}");
-    }
-
-    #[test]
-    fn rejects_missing_date_and_newer_version() {
-        for (text, expected) in [
-            ("", "resend it"),
-            ("1", "resend it"),
-            ("1/2027-02-30/end", "resend it"),
-            ("x/2027-01-14/end", "resend it"),
-            ("2/whatever", "Reload the page"),
-        ] {
-            let error = Meeting::parse(text).unwrap_err();
-            assert!(error.contains(expected), "{text}: {error}");
-        }
-    }
-
-    #[test]
-    fn drops_items_with_html_characters() {
-        let (meeting, warnings) =
-            Meeting::parse("1/2027-01-14/read=a,<img>/try=quorum;x=\"/more=1/end").unwrap();
-        assert_eq!(meeting.to_text(), "1/2027-01-14/read=a/end");
-        assert_eq!(warnings.len(), 3);
     }
 }

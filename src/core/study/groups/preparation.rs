@@ -1,10 +1,12 @@
 //! What a member prepares for a meeting, and how much of it they have done.
 
-use super::{GroupPlan, Meeting};
+use super::{Meeting, ReaderClock};
 use crate::Document;
 use crate::next::Suggestion;
 use hb_book::{ActivityCard, Courses};
 use hb_route::{Activity, ActivityKind, Route};
+
+const QUESTION_ANCHOR_PREFIX: &str = "answer-";
 
 impl Meeting {
     /// Returns the cards of its [preparation](Self::preparation), without anything that this book
@@ -48,21 +50,17 @@ impl Document {
             .fold(marked, |delta, (part, _)| delta.merged(&self.check_off(&part, false, now)))
     }
 
-    /// Returns the preparation for the reader's first meeting on or after `today`, in days since
-    /// the Unix epoch. It's empty if no meeting is coming up.
+    /// Returns the preparation for the soonest meeting of any of the reader's groups. It's empty if
+    /// none is coming up.
     #[must_use]
-    pub fn next_preparation(&self, courses: &Courses, today: i64) -> Vec<Suggestion> {
-        let upcoming = self.group_plans().into_iter().filter_map(|plan| {
-            let plan = plan.completed(courses);
-            let next = plan.full_meetings(courses).into_iter().find(|next| next.is_upcoming(today));
-            Some((plan, next?))
-        });
-        let Some((plan, next)) = upcoming.min_by_key(|(_, next)| next.meeting.day.clone()) else {
-            return Vec::new();
-        };
+    pub fn next_preparation(&self, courses: &Courses, clock: &ReaderClock) -> Vec<Suggestion> {
+        let soonest = self.group_plans(clock).into_iter().next();
+        let meetings = soonest.map(|plan| plan.completed(courses).full_meetings(courses));
+        let next = meetings.into_iter().flatten().find(|next| !next.meeting.is_over(clock));
+        let Some(next) = next else { return Vec::new() };
 
         let suggest = |activity: &Activity, steps: &[String], title: &str| {
-            let group_url = group_page_url(activity, &plan);
+            let group_url = group_page_url(activity);
             Suggestion {
                 title: title.to_owned(),
                 is_done: self.is_done(activity, steps),
@@ -87,17 +85,21 @@ impl Document {
 /// Returns the anchor of the question with this ID on the group's page.
 #[must_use]
 pub fn question_anchor(id: &str) -> String {
-    format!("answer-{id}")
+    format!("{QUESTION_ANCHOR_PREFIX}{id}")
+}
+
+/// Returns whether [`question_anchor`] could have returned this.
+#[must_use]
+pub fn is_question_anchor(anchor: &str) -> bool {
+    anchor.starts_with(QUESTION_ANCHOR_PREFIX)
 }
 
 /// Returns where an activity is on the group's page, if members do it there. A question's own page
-/// starts with the answer. A single meeting's link has no room for an anchor.
-fn group_page_url(activity: &Activity, plan: &GroupPlan) -> Option<String> {
+/// starts with the answer. Without a group's link, that page opens on the soonest meeting too.
+fn group_page_url(activity: &Activity) -> Option<String> {
     match activity.kind {
-        ActivityKind::Question if plan.schedule().is_some() => {
-            Some(Route::Group.at(&question_anchor(&activity.id)))
-        }
-        ActivityKind::Question | ActivityKind::Installation => Some(plan.url()),
+        ActivityKind::Question => Some(Route::Group.at(&question_anchor(&activity.id))),
+        ActivityKind::Installation => Some(Route::Group.url()),
         _ => None,
     }
 }

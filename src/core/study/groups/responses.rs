@@ -17,6 +17,8 @@ use hb_route::Activity;
 
 /// What each participant has sent, by `<meeting>/<participant>`. See [`Meeting::key`].
 pub(crate) const RESPONSES: Table<Participant> = Table::limited("responses", Participant::is_valid);
+/// What tells the reader from other members, whatever their names.
+pub(crate) const MY_ID: Table<String> = Table::of_url_text("my-member-id");
 /// The reader's own name.
 pub(crate) const MY_NAME: Table<String> = Table::of_notes("my-name");
 /// The reader's own written answer to each question.
@@ -31,6 +33,12 @@ pub const MAX_NAME_CHARS: usize = 40;
 #[derive(Serialize, Deserialize, Clone, Debug, Default, PartialEq, Eq)]
 #[serde(default)]
 pub struct Participant {
+    /// Their [ID](Document::ensure_member_id), which is the end of the record's key.
+    #[serde(skip)]
+    pub id: String,
+    /// The ID of a response of format 1, which came from the name, if they had sent one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub former_id: Option<String>,
     /// The name they chose.
     pub name: String,
     /// The assignments that they have done.
@@ -51,7 +59,24 @@ pub struct QuestionResponse {
     pub text: String,
 }
 
+/// What became of one response that was imported.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Receipt {
+    /// Who sent it.
+    pub name: String,
+    /// The [`Meeting::key`] of the meeting that it's for.
+    pub meeting: String,
+    /// Whether it was left out, because a later one from the same member is saved.
+    pub is_outdated: bool,
+}
+
 impl Document {
+    /// Returns a delta that gives the reader an ID as a member, from `random`, unless they have one.
+    #[must_use]
+    pub fn ensure_member_id(&self, random: u64, now: u64) -> Self {
+        MY_ID.set_once(self, CURRENT, &format!("{random:x}"), now)
+    }
+
     /// Returns a delta that sets the reader's name. An empty name clears it.
     #[must_use]
     pub fn set_my_name(&self, name: &str, now: u64) -> Self {
@@ -84,23 +109,18 @@ impl Document {
     }
 
     /// Returns the reader's progress for a meeting as a standalone document to share with the
-    /// group. It is empty if the reader has no name.
+    /// group. It is empty if the reader has no name or no [ID](Self::ensure_member_id).
     #[must_use]
     pub fn export_responses(&self, meeting: &Meeting, courses: &Courses, now: u64) -> Self {
-        let name = self.my_name();
-        if name.is_empty() {
+        let Some(id) = MY_ID.get(self, CURRENT).filter(|_| !self.my_name().is_empty()) else {
             return Self::default();
-        }
-
-        let id = child_key(meeting.key(), &participant_id(&name));
-        let response = RESPONSES.set(self, &id, &self.my_response(meeting, courses), now);
-        if meeting.week_key.is_some() {
-            return response;
-        }
+        };
+        let response = self.my_response(meeting, courses);
+        let response = RESPONSES.set(self, &child_key(&meeting.key, id), &response, now);
 
         // A meeting that isn't part of a course goes with its responses.
-        let plan = self.group_plan(meeting.key()).unwrap_or_else(|| meeting.clone().into());
-        response.merged(&fallback_plan(&plan))
+        let single = self.group_plan(&meeting.key);
+        response.merged(&single.map(|plan| fallback_plan(&plan)).unwrap_or_default())
     }
 
     fn my_response(&self, meeting: &Meeting, courses: &Courses) -> Participant {
@@ -117,7 +137,13 @@ impl Document {
         let design =
             |challenge: &String| Some((challenge.clone(), self.design(challenge)?.to_owned()));
 
+        let sent = |id: &String| RESPONSES.get(self, &child_key(&meeting.key, id));
+        let known = MY_ID.get(self, CURRENT).and_then(sent).and_then(|last| last.former_id.clone());
+        let from_name = Some(id_from_name(&self.my_name())).filter(|id| sent(id).is_some());
+
         Participant {
+            id: String::new(),
+            former_id: known.or(from_name),
             name: self.my_name(),
             done,
             answers: meeting.questions.iter().filter_map(answer).collect(),
@@ -131,8 +157,51 @@ impl Document {
     pub fn only_responses(&self) -> Self {
         let responses = self
             .filter(|key, response| split_key(key).0 == RESPONSES.name && !response.is_deleted());
-        let meetings = self.meetings().into_iter().map(|meeting| fallback_plan(&meeting.into()));
-        meetings.chain([responses]).collect()
+        let answered = responses.answered_meetings().into_iter();
+        let singles: Self =
+            answered.filter_map(|key| Some(fallback_plan(&self.group_plan(key)?))).collect();
+        singles.merged(&responses)
+    }
+
+    /// Returns a delta that saves the [responses](Self::only_responses) that members sent, even
+    /// one that the reader had removed, and a receipt for each.
+    #[must_use]
+    pub fn import_responses(&self, sent: &Self) -> (Self, Vec<Receipt>) {
+        let mut delta = sent.clone();
+        let mut receipts = Vec::new();
+        for (id, response) in RESPONSES.iter(sent) {
+            let saved = RESPONSES.saved(self, id);
+            if saved.is_none() {
+                delta.merge(&RESPONSES.set(self, id, response.value, response.at));
+            }
+
+            receipts.push(Receipt {
+                name: response.value.name.clone(),
+                meeting: split_key(id).0.to_owned(),
+                is_outdated: saved
+                    .is_some_and(|saved| saved.at > response.at && saved.value != response.value),
+            });
+        }
+        (delta, receipts)
+    }
+
+    /// Returns a delta that removes a participant's response, and a document from which
+    /// [`Self::import_responses`] puts it back.
+    #[must_use]
+    pub fn remove_response(&self, meeting: &str, participant: &Participant) -> (Self, Self) {
+        let ids = [&participant.id].into_iter().chain(&participant.former_id);
+        let ids = Vec::from_iter(ids.map(|id| child_key(meeting, id)));
+
+        // Dated just after the response, so that whatever the member sends next is later.
+        let delta = ids.iter().map(|id| RESPONSES.remove(self, id, 0)).collect();
+        (delta, ids.iter().map(|id| self.only(&child_key(RESPONSES.name, id))).collect())
+    }
+
+    /// Returns whether a participant is the reader.
+    #[must_use]
+    pub fn is_me(&self, participant: &Participant) -> bool {
+        MY_ID.get(self, CURRENT) == Some(&participant.id)
+            || participant.id == id_from_name(&self.my_name())
     }
 
     /// Returns the [`Meeting::key`] of every meeting that has responses.
@@ -142,19 +211,33 @@ impl Document {
     }
 
     /// Returns the participants with responses for the meeting with this [`Meeting::key`], sorted
-    /// by name.
+    /// by name. Those who share a name are numbered, as in `Ben (2)`.
     #[must_use]
     pub fn participants(&self, meeting: &str) -> Vec<Participant> {
         let responses = RESPONSES.children(self, meeting);
-        let mut participants: Vec<_> = responses.map(|(_, saved)| saved.value.clone()).collect();
+        let all: Vec<_> = responses
+            .map(|(id, saved)| Participant { id: id.to_owned(), ..saved.value.clone() })
+            .collect();
+        let is_replaced =
+            |old: &Participant| all.iter().any(|new| new.former_id.as_ref() == Some(&old.id));
+
+        let mut participants: Vec<_> =
+            all.iter().filter(|old| !is_replaced(old)).cloned().collect();
         participants.sort_by_key(|participant| participant.name.to_lowercase());
+        let namesakes = participants
+            .chunk_by_mut(|first, second| first.name.to_lowercase() == second.name.to_lowercase());
+        for group in namesakes.filter(|group| group.len() > 1) {
+            for (number, participant) in (1_usize..).zip(group) {
+                participant.name += &format!(" ({number})");
+            }
+        }
         participants
     }
 }
 
 /// Returns a delta that saves a plan with timestamp 0, so that the recipient's own copy wins.
 fn fallback_plan(plan: &GroupPlan) -> Document {
-    PLANS.dated(plan.id(), &SavedPlan::new(plan), 0).unwrap_or_default()
+    PLANS.dated(&plan.id, &SavedPlan::new(plan), 0).unwrap_or_default()
 }
 
 impl Meeting {
@@ -185,9 +268,9 @@ impl Participant {
     }
 }
 
-/// Returns the 32-bit hash of a name that identifies a participant. It ignores case and extra
-/// spaces.
-fn participant_id(name: &str) -> String {
+/// Returns the 32-bit hash of a name, which identifies a participant in format 1. It ignores case
+/// and extra spaces.
+fn id_from_name(name: &str) -> String {
     let words: Vec<&str> = name.split_whitespace().collect();
     format!("{:08x}", hash(words.join("+").to_lowercase().as_bytes()) >> 32)
 }
@@ -197,68 +280,138 @@ mod tests {
     use super::*;
     use crate::groups::format_assignment;
     use crate::groups::link_text::url_decode;
+    use crate::groups::testing::{edited_by, plan};
     use crate::parse_document;
-    use crate::time::parse_iso_date;
 
     const NOW: u64 = 1_799_000_000_000;
+    const KEY: &str = "77aa01";
 
-    fn meeting() -> Meeting {
-        let link =
-            "1/2027-01-14/read=replication,caching,raft/answer=late,lost/try=quorum;seed=1/end";
-        Meeting::parse(link).unwrap().0
+    fn single() -> GroupPlan {
+        plan("meeting=2/77aa01/2027-01-14/read=replication,caching,raft/answer=late,lost/end")
     }
 
     fn apply(doc: &Document, change: impl Fn(&Document) -> Document) -> Document {
         doc.merged(&change(doc))
     }
 
-    /// Creates the progress of a reader who has read one chapter, started another, tried the lab,
-    /// and answered one question.
-    fn sample_progress(name: &str, text: &str) -> Document {
-        let mut doc = apply(&Document::default(), |doc| doc.set_my_name(name, NOW));
-        doc = apply(&doc, |doc| doc.mark_chapter("replication", true, NOW));
-        doc = apply(&doc, |doc| doc.mark_section_read("raft", "terms", NOW));
-        doc = apply(&doc, |doc| doc.save_run("quorum", "quorum;seed=2", NOW));
-        doc = apply(&doc, |doc| doc.record_review("question/late", Grade::Hard, NOW));
-        apply(&doc, |doc| doc.set_my_answer("late", text, NOW))
+    /// Creates the progress of a member who has read one chapter, started another, and answered
+    /// one question.
+    fn member(id: u64, name: &str, text: &str) -> Document {
+        let empty = Document::default();
+        Document::from_iter([
+            empty.adopt_link(&single(), NOW),
+            empty.ensure_member_id(id, NOW),
+            empty.set_my_name(name, NOW),
+            empty.mark_chapter("replication", true, NOW),
+            empty.mark_section_read("raft", "terms", NOW),
+            empty.record_review("question/late", Grade::Hard, NOW),
+            empty.set_my_answer("late", text, NOW),
+        ])
+    }
+
+    /// Returns a member's responses as their leader receives them.
+    fn send(member: &Document, now: u64) -> Document {
+        let responses = member.export_responses(&single().meetings()[0], &Courses::default(), now);
+        let parsed = parse_document(&responses.to_text());
+        assert_eq!(parsed.corruption, None);
+        parsed.document.only_responses()
+    }
+
+    fn import(leader: &Document, sent: &Document) -> Document {
+        leader.merged(&leader.import_responses(sent).0)
+    }
+
+    /// Lists each row's name and its answer to the first question.
+    fn rows(leader: &Document) -> Vec<String> {
+        let row = |row: Participant| {
+            format!("{}: {}", row.name, row.answers.get("late").map_or("", |answer| &answer.text))
+        };
+        leader.participants(KEY).into_iter().map(row).collect()
     }
 
     #[test]
-    fn merges_responses_from_two_participants() {
+    fn a_response_has_the_progress_and_the_meeting() {
         let text = "Überall: <b>1/2</b> & 50 %+\n“später”";
-        let ada =
-            sample_progress("Ada", text).export_responses(&meeting(), &Courses::default(), NOW);
-        let ben =
-            sample_progress("ben L.", "").export_responses(&meeting(), &Courses::default(), NOW);
+        let leader = import(&Document::default(), &send(&member(1, "Ada", text), NOW));
 
-        // Round-trip through text, as when they are sent.
-        let [ada, ben] = [ada, ben].map(|responses| parse_document(&responses.to_text()));
-        assert_eq!((&ada.corruption, &ben.corruption), (&None, &None));
-
-        let all = Document::default().merged(&ben.document).merged(&ada.document);
-        let participants = all.participants("2027-01-14");
-        let names: Vec<_> =
-            participants.iter().map(|participant| participant.name.as_str()).collect();
-        assert_eq!(names, ["Ada", "ben L."]);
-
-        let ada = &participants[0];
+        let ada = &leader.participants(KEY)[0];
         let done: Vec<_> = ada.done.iter().map(format_assignment).collect();
         assert_eq!(done, ["replication", "question:late"]);
-        assert_eq!(ada.grade("late"), Some(Grade::Hard));
+        assert_eq!((ada.grade("late"), ada.grade("lost")), (Some(Grade::Hard), None));
         assert_eq!(ada.answers["late"].text, text);
-        assert_eq!(ada.grade("lost"), None);
-
-        // The recipient doesn't need the meeting link.
-        assert_eq!(all.meeting_on("2027-01-14"), Some(meeting()));
+        assert_eq!(leader.group_plan(KEY), Some(single()));
     }
 
     #[test]
-    fn a_new_meeting_avoids_the_date_of_a_saved_one() {
-        let monday = parse_iso_date("2027-01-11").unwrap();
-        assert_eq!(Document::default().free_thursday(monday), "2027-01-14");
+    fn two_members_with_one_name_stay_apart() {
+        let leader =
+            send(&member(1, "Ben", "yes"), NOW).merged(&send(&member(2, "ben", "no"), NOW));
+        assert_eq!(rows(&leader), ["Ben (1): yes", "ben (2): no"]);
+    }
 
-        let doc = Document::default().save_group_plan(&meeting().into(), NOW);
-        assert_eq!(doc.free_thursday(monday), "2027-01-21");
+    #[test]
+    fn sending_again_replaces_the_name_and_every_answer_in_any_order() {
+        let before = member(1, "Ben", "first");
+        let after = apply(&before, |doc| {
+            doc.set_my_name("Ben L.", NOW + 1).merged(&doc.set_my_answer("late", "", NOW + 1))
+        });
+        let [first, second] = [send(&before, NOW), send(&after, NOW + 9)];
+
+        assert_eq!(rows(&import(&first, &second)), ["Ben L.: "]);
+        assert_eq!(rows(&import(&second, &first)), ["Ben L.: "]);
+        assert!(second.import_responses(&first).1[0].is_outdated);
+        assert!(!second.import_responses(&second).1[0].is_outdated);
+    }
+
+    #[test]
+    fn a_removed_row_stays_away_until_it_is_imported_again() {
+        let sent = send(&member(1, "Ben", "first"), NOW);
+        let (delta, removed) = sent.remove_response(KEY, &sent.participants(KEY)[0]);
+        let leader = sent.merged(&delta);
+        assert_eq!(rows(&leader.merged(&sent)), [""; 0], "an older backup doesn’t bring it back");
+
+        let restored = import(&leader, &removed);
+        assert_eq!(rows(&restored), ["Ben: first"]);
+        assert_eq!(
+            rows(&import(&restored, &send(&member(1, "Ben", "new"), NOW + 9))),
+            ["Ben: new"]
+        );
+    }
+
+    #[test]
+    fn a_response_replaces_the_one_that_its_member_sent_in_format_1() {
+        let old = Participant { name: "Ben".to_owned(), ..Participant::default() };
+        let old = RESPONSES.dated(&child_key(KEY, &id_from_name("Ben")), &old, 1).unwrap();
+
+        let another_ben = send(&member(2, "Ben", "other"), NOW);
+        assert_eq!(rows(&import(&old, &another_ben)).len(), 2);
+        let ben = apply(&member(1, "Ben", "new").merged(&old), |ben| send(ben, NOW));
+        assert_eq!(rows(&import(&old, &send(&ben, NOW + 1))), ["Ben: new"]);
+
+        let renamed = apply(&ben, |ben| ben.set_my_name("Ben K", NOW + 2));
+        assert_eq!(rows(&import(&old, &send(&renamed, NOW + 3))), ["Ben K: new"]);
+    }
+
+    #[test]
+    fn responses_follow_a_week_that_moves_and_save_no_course() {
+        let course = |fields| plan(&format!("course=2/basics/5f3a9c/2027-01-14{fields}/end"));
+        let sent = member(1, "Ada", "").export_responses(
+            &course("").meetings()[0],
+            &Courses::default(),
+            1,
+        );
+        assert!(!sent.has_group());
+
+        let weeks = course("/order=b,a").meetings();
+        let counts = Vec::from_iter(weeks.iter().map(|week| sent.participants(&week.key).len()));
+        assert_eq!(counts, [0, 1, 0, 0]);
+    }
+
+    #[test]
+    fn responses_do_not_overwrite_the_leaders_meeting() {
+        let newer = edited_by(&single(), "a");
+        let leader = Document::default().save_group_plan(&newer, 1);
+        assert_eq!(import(&leader, &send(&member(1, "Ada", ""), NOW)).group_plan(KEY), Some(newer));
     }
 
     #[test]
@@ -269,58 +422,16 @@ mod tests {
     }
 
     #[test]
-    fn names_are_compared_word_by_word_ignoring_case() {
-        let count_participants = |names: [&str; 2]| {
-            let [first, second] = names.map(|name| {
-                sample_progress(name, "").export_responses(&meeting(), &Courses::default(), NOW)
-            });
-            first.merged(&second).participants("2027-01-14").len()
-        };
-
-        assert_eq!(count_participants(["Jo Ann", "Joann"]), 2);
-        assert_eq!(count_participants(["Jo Ann", "jo  ann"]), 1);
-    }
-
-    #[test]
-    fn later_response_replaces_earlier() {
-        let first = sample_progress("Ada", "first");
-        let second = apply(&first, |doc| doc.set_my_answer("late", "second", NOW + 1));
-        let responses = [
-            second.export_responses(&meeting(), &Courses::default(), NOW + 1),
-            first.export_responses(&meeting(), &Courses::default(), NOW),
-        ];
-
-        let all = responses[0].merged(&responses[1]);
-        let participants = all.participants("2027-01-14");
-        assert_eq!(participants.len(), 1);
-        assert_eq!(participants[0].answers["late"].text, "second");
-    }
-
-    #[test]
-    fn responses_do_not_overwrite_newer_meeting() {
-        let answers =
-            sample_progress("Ada", "").export_responses(&meeting(), &Courses::default(), NOW + 5);
-        let newer = Meeting { questions: vec!["late".to_owned()], ..meeting() };
-        let doc = Document::default().save_group_plan(&newer.clone().into(), NOW);
-
-        let meetings = doc.merged(&answers).meetings();
-        assert_eq!(meetings, [newer]);
-    }
-
-    #[test]
     fn exports_nothing_without_a_name() {
-        let doc = apply(&sample_progress("Ada", "x"), |doc| doc.set_my_name(" ", NOW + 1));
-        assert!(doc.export_responses(&meeting(), &Courses::default(), NOW).is_empty());
+        assert!(send(&member(1, " ", "x"), NOW).is_empty());
     }
 
     #[test]
-    fn strips_unrelated_data_from_responses() {
-        let theirs = sample_progress("Ada", "x");
-        let sent = theirs.merged(&theirs.export_responses(&meeting(), &Courses::default(), NOW));
-        assert_eq!(
-            sent.only_responses(),
-            theirs.export_responses(&meeting(), &Courses::default(), NOW)
-        );
+    fn a_whole_export_gives_only_its_responses() {
+        let ada = member(1, "Ada", "x");
+        let other_group = ada.adopt_link(&plan("meeting=2/other/2027-01-14/end"), NOW);
+        let everything = ada.merged(&send(&ada, NOW)).merged(&other_group);
+        assert_eq!(everything.only_responses(), send(&ada, NOW));
     }
 
     #[test]
@@ -334,16 +445,8 @@ mod tests {
 
     #[test]
     fn an_answer_outlives_its_assignment() {
-        let (before, _) = Meeting::parse("1/2027-01-14/answer=dropped/end").unwrap();
-        let (after, _) = Meeting::parse("1/2027-01-14/answer=added/end").unwrap();
-        let doc = Document::default().set_my_name("Ada", 1);
-        let doc = doc.merged(&doc.set_my_answer("dropped", "It depends.", 1));
-        let doc = doc.merged(&doc.set_my_answer("erased", "", 1));
-        assert_eq!(doc.my_answered_questions(), ["dropped"]);
-
-        let participants =
-            doc.export_responses(&before, &Courses::default(), 1).participants(after.key());
-        assert_eq!(after.with_answered_questions(&participants).questions, ["added", "dropped"]);
-        assert_eq!(before.with_answered_questions(&participants).questions, ["dropped"]);
+        let participants = send(&member(1, "Ada", "It depends."), NOW).participants(KEY);
+        let revised = plan("meeting=2/77aa01/2027-01-14/answer=added/end").meetings().remove(0);
+        assert_eq!(revised.with_answered_questions(&participants).questions, ["added", "late"]);
     }
 }

@@ -102,7 +102,7 @@ fn stage_id(challenge: &str, index: usize) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::groups::Meeting;
+    use crate::groups::testing::plan;
     use crate::parse_document;
     use hb_book::Courses;
 
@@ -149,16 +149,14 @@ mod tests {
 
     #[test]
     fn responses_carry_a_design_without_replacing_the_recipients() {
-        let link = "1/2027-01-14/design=chat/end";
-        let (meeting, _) = Meeting::parse(link).unwrap();
-        assert_eq!(meeting.to_text(), link);
+        let meeting = plan("meeting=1/2027-01-14/design=chat/end").meetings().remove(0);
 
         let ada = progress("hers", 3, true, 5);
-        let ada = ada.merged(&ada.set_my_name("Ada", 5));
+        let ada = ada.merged(&ada.set_my_name("Ada", 5)).merged(&ada.ensure_member_id(1, 5));
         let sent = ada.merged(&ada.export_responses(&meeting, &Courses::default(), 5));
 
         let leader = progress("mine", 1, false, 1).merged(&sent.only_responses());
-        let participants = leader.participants(&meeting.day);
+        let participants = leader.participants(&meeting.key);
 
         assert_eq!(participants[0].designs["chat"], "hers");
         assert!(participants[0].answers.is_empty());

@@ -14,9 +14,9 @@ use crate::document::limits::{is_note, is_url_text};
 use crate::document::record::Value;
 use crate::document::{CARDS, CURRENT, Table, child_key, split_key};
 use crate::groups::link_text::url_decode;
+use crate::groups::plan::WEEK_SEPARATOR;
 use crate::groups::responses::{MY_ANSWERS, MY_NAME, RESPONSES};
-use crate::groups::saved_plans::{AUTHORED, LEADS, PLANS, SHARED, SavedPlan};
-use crate::groups::schedule::WEEK_SEPARATOR;
+use crate::groups::saved_plans::{LEADS, PLANS, SHARED, SavedPlan};
 use crate::groups::{
     COURSE_PREFIX, MEETING_PREFIX, Participant, QuestionResponse, parse_assignment,
 };
@@ -172,7 +172,11 @@ impl Reader {
             ("checked", "") => CHECKED_CARD.dated(CURRENT, &text.to_owned(), at),
             ("course", "") if !text.is_empty() => {
                 let course_weeks = split(other("course-weeks"), ',');
-                let plan = SavedPlan { link: format!("{COURSE_PREFIX}{text}"), course_weeks };
+                let plan = SavedPlan {
+                    link: format!("{COURSE_PREFIX}{text}"),
+                    course_weeks,
+                    ..SavedPlan::default()
+                };
                 PLANS.dated(self.course_id()?, &plan, at)
             }
             // These are parts of the records above. A course that was left doesn't say which it was.
@@ -194,9 +198,11 @@ impl Reader {
         match split_key(key) {
             ("mine", "") => MY_NAME.dated(CURRENT, &url_decode(text), at),
             ("mine", question) => MY_ANSWERS.dated(question, &url_decode(text), at),
-            ("leads", id) => LEADS.dated(id, &(text == "true"), at),
+            // This only said whether the leader's buttons were unfolded.
+            ("leads", _) => Some(none),
+            ("wrote", _) if text != "true" => Some(none),
             ("wrote" | "shared", id) if plan_id(id).is_none() => Some(none),
-            ("wrote", id) => AUTHORED.dated(plan_id(id)?, &(text == "true"), at),
+            ("wrote", id) => LEADS.dated(plan_id(id)?, &true, at),
             ("shared", id) if text.is_empty() => Some(SHARED.remove(&none, plan_id(id)?, at)),
             ("shared", id) => SHARED.dated(plan_id(id)?, &text.parse().ok()?, at),
 
@@ -204,7 +210,7 @@ impl Reader {
             (day, "") if text.is_empty() => Some(PLANS.remove(&none, day, at)),
             (day, "") => {
                 let link = format!("{MEETING_PREFIX}{text}");
-                PLANS.dated(day, &SavedPlan { link, course_weeks: Vec::new() }, at)
+                PLANS.dated(day, &SavedPlan { link, ..SavedPlan::default() }, at)
             }
             (meeting, rest) => match split_key(rest) {
                 (_, "") => self.response(key, text, at),

@@ -8,8 +8,8 @@ use crate::activity::CHECK_MARKS;
 use crate::document::record::Record;
 use crate::document::table::AnyTable;
 use crate::document::{CARDS, split_key};
-use crate::groups::responses::{MY_ANSWERS, MY_NAME, RESPONSES};
-use crate::groups::saved_plans::{AUTHORED, LEADS, PLANS, SHARED};
+use crate::groups::responses::{MY_ANSWERS, MY_ID, MY_NAME, RESPONSES};
+use crate::groups::saved_plans::{LEADS, PLANS, SHARED};
 use crate::interviews::AttemptId;
 use crate::interviews::attempt::{ATTEMPTS, BUILT_DESIGNS, FLAGS, LISTS, NOTES, PHASES};
 use crate::interviews::clock::{ABSENCES, CLOCKS};
@@ -59,7 +59,7 @@ pub(super) const KINDS: &[Kind] = &[
     major("plan setting", &[&GOAL, &PRACTICE_LEVEL, &CALENDAR_DAYS, &CHECK_CARDS, &CHECKED_CARD]),
     minor("swapped design", &[&SWAPS]),
     major("study group", &[&PLANS]),
-    major("study group note", &[&MY_NAME, &MY_ANSWERS, &LEADS, &AUTHORED, &SHARED]),
+    major("study group note", &[&MY_ID, &MY_NAME, &MY_ANSWERS, &LEADS, &SHARED]),
     minor("study group response", &[&RESPONSES]),
     major("mock interview note", ATTEMPT_TABLES),
     major("drawing", &[&DRAWINGS]),

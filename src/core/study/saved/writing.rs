@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::tables::{attempt_of, is_drawing};
 use crate::Document;
 use crate::document::{Table, child_key, split_key};
-use crate::groups::link_text::unescape;
+use crate::groups::Relation;
 use crate::groups::responses::MY_ANSWERS;
 use crate::groups::saved_plans::PLANS;
 use crate::interviews::AttemptId;
@@ -19,8 +19,7 @@ use crate::interviews::attempt::{BUILT_DESIGNS, NOTES};
 use crate::practice::problems::WRITTEN_ANSWERS;
 use crate::reading::code::CODE;
 use crate::reading::designs::DESIGNS;
-use crate::time::{format_day, parse_iso_date};
-use hb_book::EXERCISE_PREFIX;
+use hb_book::{Courses, EXERCISE_PREFIX};
 use hb_theory::prose;
 
 /// A piece of writing, about which the reader makes one choice.
@@ -77,6 +76,12 @@ impl Document {
     pub fn conflicts(&self, imported: &Self) -> Vec<Conflict> {
         let merged = self.merged(imported);
         let conflict = |writing: Writing| {
+            if let Writing::Group(id) = &writing
+                && let Some(relation) = self.relation_in(imported, id)
+            {
+                return self.plan_conflict(imported, id).filter(|_| relation == Relation::Diverged);
+            }
+
             let own = writing.version_in(self);
             let imported = writing.version_in(imported);
 
@@ -92,6 +97,21 @@ impl Document {
         writings.into_iter().filter_map(conflict).collect()
     }
 
+    /// Returns both versions of a group's plan, each described by how it differs from the other.
+    fn plan_conflict(&self, imported: &Self, id: &str) -> Option<Conflict> {
+        let version = |doc: &Self, other: &Self| {
+            let (plan, other) = doc.group_plan(id).zip(other.group_plan(id))?;
+            let differences = plan.differences_from(&other, &Courses::default());
+            let passages = differences.into_iter().map(Passage::Text).collect();
+            Some(Version { passages, document: doc.copy_group_plan(id) })
+        };
+        Some(Conflict {
+            writing: Writing::Group(id.to_owned()),
+            own: version(self, imported)?,
+            imported: version(imported, self)?,
+        })
+    }
+
     /// Returns a delta that merges `imported`. Each of the [`Self::conflicts`] ends with the
     /// imported version if it's in `accepted`, and otherwise with the reader's own.
     #[must_use]
@@ -102,8 +122,28 @@ impl Document {
             rejected.flat_map(|conflict| conflict.imported.document.keys()).collect();
         let mut delta = imported.filter(|key, _| !left_out.contains(key));
 
+        // A plan's lineage says which version is the later one, whichever was saved last.
+        let plans = PLANS.iter(imported);
+        let relations =
+            Vec::from_iter(plans.filter_map(|(id, _)| Some((id, self.relation_in(imported, id)?))));
+        for &(id, relation) in &relations {
+            let is_chosen = |conflict: &Conflict| {
+                conflict.writing == Writing::Group(id.to_owned()) && accepted.contains(conflict)
+            };
+            let key = child_key(PLANS.name, id);
+            delta = delta.filter(|other, _| other != key);
+
+            let is_saved = PLANS.get(self, id) == PLANS.get(imported, id);
+            if !is_saved && (relation == Relation::Current || conflicts.iter().any(is_chosen)) {
+                delta.merge(&self.overwrite(&imported.only(&key), now));
+            }
+        }
+
         let merged = self.merged(&delta);
-        for conflict in &conflicts {
+        let is_merged = |writing: &Writing| {
+            relations.iter().any(|(id, _)| *writing == Writing::Group((*id).to_owned()))
+        };
+        for conflict in conflicts.iter().filter(|conflict| !is_merged(&conflict.writing)) {
             let is_accepted = accepted.contains(conflict);
             let chosen = if is_accepted { &conflict.imported } else { &conflict.own };
             if conflict.writing.version_in(&merged).passages != chosen.passages {
@@ -146,9 +186,7 @@ impl Writing {
             Self::Code(id) | Self::Design(id) | Self::Answer(id) => self.title_with(&words(id)),
             Self::Interview(attempt) => self.title_with(&words(&attempt.problem)),
             Self::Exercise(key) => self.title_with(&words(key.trim_start_matches(EXERCISE_PREFIX))),
-            Self::Group(id) => {
-                self.title_with(&parse_iso_date(id).map_or_else(|| "Course".to_owned(), format_day))
-            }
+            Self::Group(id) => self.title_with(id),
         }
     }
 
@@ -184,8 +222,9 @@ impl Writing {
                 (records, interview_passages(source, id))
             }
             Self::Group(id) => {
-                let outline = PLANS.get(source, id).map(|plan| plan_outline(&plan.link));
-                (source.copy_group_plan(id), Vec::from_iter(outline))
+                let outline = source.group_plan(id).map(|plan| plan.outline(&Courses::default()));
+                let lines = outline.into_iter().flatten().map(Passage::Text);
+                (source.copy_group_plan(id), lines.collect())
             }
         };
         passages.retain(Passage::has_content);
@@ -203,18 +242,6 @@ fn interview_passages(source: &Document, id: &AttemptId) -> Vec<Passage> {
     passages.extend(drawings.map(|drawing| Passage::Drawing(drawing.to_owned())));
     passages.extend(attempt.built_design().map(|design| Passage::Design(design.to_owned())));
     passages
-}
-
-/// Lists the fields of a course's or a meeting's link, one on each line.
-fn plan_outline(link: &str) -> Passage {
-    // The first part is the format's version, and the last marks the end.
-    let fields = link.trim_end_matches("/end").split('/').skip(1);
-    let describe = |field: &str| {
-        let (name, value) = field.split_once('=')?;
-        Some(format!("{name}: {}", unescape(value)?))
-    };
-    let lines = Vec::from_iter(fields.map(|field| describe(field).unwrap_or(field.to_owned())));
-    Passage::Text(lines.join("\n"))
 }
 
 impl Passage {

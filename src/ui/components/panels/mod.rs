@@ -1,5 +1,6 @@
 //! The workbench's sections.
 
+pub mod add_to_meeting;
 pub mod analysis;
 pub mod batch_jobs;
 pub mod batch_panel;

@@ -6,6 +6,7 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use wasm_bindgen::JsCast;
 
+use super::add_to_meeting;
 use super::picture::RunPicture;
 use super::predictions::ActiveQuestion;
 use crate::dom::clipboard::{self, Outcome};
@@ -13,10 +14,11 @@ use crate::dom::{address, focus};
 use crate::kit::fold::Fold;
 use crate::player::playback::Playback;
 use crate::site::qr_code;
-use crate::site::run_url::{FRAGMENT_PREFIX, WatchMode};
+use crate::site::run_url::{FRAGMENT_PREFIX, WatchMode, extract_run};
 use crate::widgets::visualizations::Stage;
 use hb_route::Route;
 use hb_sim::{Lab, Micros, link};
+use hb_study::groups::{Addition, Demo};
 
 /// How long the copy confirmation is shown. It expires so that the next copy is noticeable too.
 const CONFIRMATION_DURATION: Duration = Duration::from_secs(4);
@@ -115,7 +117,7 @@ fn fragment_with_note(playback: Playback, note: &str) -> String {
 
 /// Returns the URL that presents the run to a group. Pauses first, so that the link stops at the
 /// time the user sees.
-pub(super) fn group_url(playback: Playback, active: ActiveQuestion) -> String {
+fn group_url(playback: Playback, active: ActiveQuestion) -> String {
     if playback.playing.get_untracked() {
         playback.toggle();
     }
@@ -151,6 +153,10 @@ pub(super) fn ShareLink(playback: Playback, stage: Stage) -> impl IntoView {
         Some(site) => embed_code.copy(embed_html(&site, playback.lab, &fragment(playback))),
         None => playback.reject("Couldn’t find this site’s address for the embed code."),
     };
+    let is_adding = RwSignal::new(false);
+    let demo = Callback::new(move |()| {
+        Demo::from_run(&extract_run(&group_url(playback, active))?).map(Addition::Demo)
+    });
     let pause_text =
         move || describe_pause(playback.at(), playback.history_handle.with(|history| history.end));
     let qr_code = move || {
@@ -182,6 +188,8 @@ pub(super) fn ShareLink(playback: Playback, stage: Stage) -> impl IntoView {
             </button>
             {picture.copy_button()}
         </div>
+        <div class="row">{add_to_meeting::button(is_adding, "")}</div>
+        {move || is_adding.get().then(|| untrack(|| add_to_meeting::form(demo)))}
         <CopyStatus copied />
         {picture.downloads()}
         <Fold class="share-code" summary=|| "Show a QR code">

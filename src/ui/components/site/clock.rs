@@ -10,6 +10,7 @@ use gloo_events::EventListener;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 
+use hb_study::groups::ReaderClock;
 use hb_study::time::{LocalTime, format_age, format_iso_date};
 
 const MINUTE_MS: u64 = 60_000;
@@ -77,17 +78,36 @@ pub fn iso_date() -> String {
     format_iso_date(time.now, time.utc_offset)
 }
 
-/// Returns the reader's time zone, as in `America/New_York`, if the browser has a name for it.
+/// Returns the time for comparing with a meeting's, and subscribes to every tick.
 #[must_use]
-pub fn time_zone() -> Option<String> {
+pub fn reader_clock() -> ReaderClock {
+    CLOCK.with(|clock| clock.minute.track());
+    reader_clock_untracked()
+}
+
+/// Like [`reader_clock`], without subscribing.
+#[must_use]
+pub fn reader_clock_untracked() -> ReaderClock {
+    let zone = time_zone().unwrap_or_default();
+    ReaderClock { now: (now() / 1_000).cast_signed(), zone, offset: zone_offset }
+}
+
+/// Returns the names of the time zones that the browser knows.
+#[must_use]
+pub fn time_zones() -> Vec<String> {
+    let zones = js_sys::Intl::supported_values_of(js_sys::Intl::SupportedValuesKey::TimeZone);
+    zones.iter().filter_map(|zone| zone.as_string()).collect()
+}
+
+/// Returns the reader's time zone, as in `America/New_York`, if the browser has a name for it.
+fn time_zone() -> Option<String> {
     let options = js_sys::Intl::DateTimeFormat::default().resolved_options();
     js_sys::Reflect::get(&options, &"timeZone".into()).ok()?.as_string()
 }
 
 /// Returns how many seconds `zone` is ahead of UTC at a time in seconds since the Unix epoch, or
 /// `None` if the browser doesn't know the zone.
-#[must_use]
-pub fn zone_offset(zone: &str, at: i64) -> Option<i64> {
+fn zone_offset(zone: &str, at: i64) -> Option<i64> {
     let options = js_sys::Object::new();
     js_sys::Reflect::set(&options, &"timeZone".into(), &zone.into()).ok()?;
     js_sys::Reflect::set(&options, &"timeZoneName".into(), &"longOffset".into()).ok()?;

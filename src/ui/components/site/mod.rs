@@ -6,6 +6,7 @@ pub mod design_url;
 pub mod drawings;
 pub mod figure_links;
 pub mod full_screen;
+pub mod groups;
 pub mod history_handoff;
 pub mod lab_loader;
 pub mod load_status;

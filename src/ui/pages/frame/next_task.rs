@@ -84,12 +84,12 @@ fn move_on(next: &Next) {
 /// subscribes to it.
 fn next_preparation(library: &Library) -> Vec<Suggestion> {
     // Only a reader who is in a group downloads the courses.
-    if study_store::with(Document::group_plans).is_empty() {
+    if !study_store::with(Document::has_group) {
         return Vec::new();
     }
     let LoadState::Ready(courses) = library.courses() else { return Vec::new() };
 
-    study_store::with(|doc| doc.next_preparation(&courses, clock::local_time().date()))
+    study_store::with(|doc| doc.next_preparation(&courses, &clock::reader_clock()))
 }
 
 /// Returns the link's text and its URL.

@@ -7,20 +7,16 @@ use leptos::prelude::*;
 use super::editor::text_field;
 use super::rearrange::{List, RowControls};
 use super::responses::comparison_link;
-use super::round;
 use super::state::OpenPlan;
+use super::{own_demo, round};
 use crate::shared::level;
-use crate::shared::library::{Library, LoadState};
+use crate::shared::library::Library;
 use crate::shared::markup::HtmlBlock;
-use hb_book::{ITEM_MINUTES, Level, PageCard, Round};
+use hb_book::{ITEM_MINUTES, Level, Round};
 use hb_components::dom::query;
 use hb_components::dom::tab;
 use hb_components::kit::fold::Fold;
-use hb_components::site::run_url::{FRAGMENT_PREFIX, WatchMode};
-use hb_route::Route;
-use hb_study::groups::{
-    AgendaItem, ChosenItem, Demo, FullMeeting, Meeting, Subject, describe_missing,
-};
+use hb_study::groups::{AgendaItem, ChosenItem, FullMeeting, Meeting, Subject};
 use hb_study::interviews::{SHORT_MINUTES, partner_url, setup_url};
 
 /// The agenda of the meeting on screen. While it's being edited, it also lists the removed items.
@@ -77,19 +73,22 @@ fn AgendaRow(open: OpenPlan, kept: Memo<Vec<AgendaItem>>, id: String) -> impl In
     };
 
     let subject = Memo::new(move |_| item.get().map(|item| item.subject));
+    let script =
+        Memo::new(move |_| own_demo::scripted(&item.get()?, &open.full_meeting.read().meeting));
     let content = move || {
+        if let Some(script) = script.get().filter(|_| !open.group.is_editing.get()) {
+            let script = Arc::new(script);
+            let (starts_open, on_toggle) = keep_open(open, &script.id);
+            let fold = view! {
+                <Fold class="group-item" summary=heading starts_open on_toggle>
+                    {round::for_member(&script, 0)}
+                </Fold>
+            };
+            return Some(fold.into_any());
+        }
+
         let details = match subject.get()? {
-            Subject::Written(_) if open.group.is_editing.get() => None,
-            Subject::Written(written) => {
-                let written = Arc::new(*written);
-                let (starts_open, on_toggle) = keep_open(open, &written.id);
-                let fold = view! {
-                    <Fold class="group-item" summary=heading starts_open on_toggle>
-                        {round::for_member(&written, 0)}
-                    </Fold>
-                };
-                return Some(fold.into_any());
-            }
+            Subject::Written(_) => None,
             Subject::Chosen(topic) => Some(topic_details(&open.full_meeting.read().meeting, topic)),
         };
         Some(view! { <div class="group-topic">{heading()} {details}</div> }.into_any())
@@ -97,7 +96,7 @@ fn AgendaRow(open: OpenPlan, kept: Memo<Vec<AgendaItem>>, id: String) -> impl In
     let controls = move || {
         open.group.is_editing.get().then(|| {
             view! {
-                {untrack(|| question_field(open, &item.get()?.subject))}
+                {untrack(|| wording_fields(open, &item.get()?.subject))}
                 <div class="row compact group-row-controls">
                     <MinutesField open item name />
                     <RowControls open list=List::Agenda id=id.get_value() name />
@@ -117,15 +116,22 @@ fn AgendaRow(open: OpenPlan, kept: Memo<Vec<AgendaItem>>, id: String) -> impl In
 /// Keeps an item open through Back and a reload. Returns whether the reader left it open in this
 /// tab, and the callback for when it opens or closes.
 fn keep_open(open: OpenPlan, item: &str) -> (bool, Callback<bool>) {
-    let key = format!("open {} {item}", open.full_meeting.read_untracked().meeting.key());
+    let key = format!("open {} {item}", open.full_meeting.read_untracked().meeting.key);
     let was_open = tab::read_text(&key).is_some();
     let save = move |is_open: bool| tab::write_text(&key, if is_open { "open" } else { "" });
     (was_open, Callback::new(save))
 }
 
-/// Renders the field that rewords an item, if it's one of the leader's own questions.
-fn question_field(open: OpenPlan, subject: &Subject) -> Option<AnyView> {
-    let Subject::Chosen(ChosenItem::Question(index)) = *subject else { return None };
+/// Renders the fields that reword an item, if it's the leader's own demo or question.
+fn wording_fields(open: OpenPlan, subject: &Subject) -> Option<AnyView> {
+    match *subject {
+        Subject::Chosen(ChosenItem::Demo(index)) => Some(own_demo::fields(open, index)),
+        Subject::Chosen(ChosenItem::Question(index)) => Some(question_field(open, index)),
+        _ => None,
+    }
+}
+
+fn question_field(open: OpenPlan, index: usize) -> AnyView {
     let text = Memo::new(move |_| own_question(&open.full_meeting.read().meeting, index));
     let reword = Callback::new(move |text: String| {
         open.edit_meeting(|meeting| {
@@ -136,7 +142,7 @@ fn question_field(open: OpenPlan, subject: &Subject) -> Option<AnyView> {
             }
         });
     });
-    Some(text_field(open, "Your question", "wording", text, reword))
+    text_field(open, "Your question", "wording", text, reword)
 }
 
 fn own_question(meeting: &Meeting, index: usize) -> String {
@@ -197,7 +203,7 @@ pub fn item_title(subject: &Subject, meeting: &Meeting) -> String {
     let title = match subject {
         Subject::Written(item) => return item.title.clone(),
         Subject::Chosen(ChosenItem::Demo(index)) => {
-            return meeting.runs.get(*index).map(|run| demo_title(run)).unwrap_or_default();
+            return meeting.demos.get(*index).map(own_demo::title).unwrap_or_default();
         }
         Subject::Chosen(ChosenItem::Question(index)) => return own_question(meeting, *index),
         Subject::Chosen(ChosenItem::Discussion) if meeting.questions.is_empty() => {
@@ -210,69 +216,16 @@ pub fn item_title(subject: &Subject, meeting: &Meeting) -> String {
     title.to_owned()
 }
 
-/// Returns the title of a run's lab, and the name of its scenario if it's one of those.
-fn demo_title(run: &str) -> String {
-    let lab = lab_title(Demo::parse(run));
-    let LoadState::Ready(courses) = expect_context::<Library>().courses() else { return lab };
-
-    match courses.scenarios.iter().find(|scenario| scenario.run == run) {
-        Some(scenario) => format!("{lab}: {}", scenario.name),
-        None => lab,
-    }
-}
-
-/// Returns one of a meeting's demos.
-pub fn demo_at(meeting: &Meeting, index: usize) -> Option<Demo<'_>> {
-    meeting.runs.get(index).map(|run| Demo::parse(run))
-}
-
-/// Returns a demo's lab, if this book has it.
-pub fn lab_card(demo: Demo<'_>) -> Option<PageCard> {
-    let contents = expect_context::<Library>().contents;
-    contents.labs.iter().find(|card| card.slug == demo.lab()).cloned()
-}
-
-/// Returns the title of a demo's lab.
-pub fn lab_title(demo: Demo<'_>) -> String {
-    lab_card(demo).map_or_else(|| "Unknown lab".to_owned(), |card| card.title)
-}
-
-/// Returns a demo's URL, relative to the site root. A run plays from its start, unless it says how
-/// to.
-fn demo_url(demo: Demo<'_>) -> String {
-    if let Demo::Lesson(lab) = demo {
-        return Route::Lesson(lab).url();
-    }
-    let run = demo.link();
-    let url = format!("{}#{FRAGMENT_PREFIX}{run}", Route::Lab(demo.lab()));
-    if WatchMode::parse(&run).is_some() { url } else { WatchMode::Until.append_to(&url) }
-}
-
 /// Renders the links that an item needs, and a mock interview's pairs.
 pub fn topic_details(meeting: &Meeting, topic: ChosenItem) -> AnyView {
     match topic {
-        ChosenItem::Demo(index) => demo_at(meeting, index).map(demo_details).into_any(),
+        ChosenItem::Demo(index) => {
+            meeting.demos.get(index).and_then(own_demo::missing_lab).into_any()
+        }
         ChosenItem::Question(_) | ChosenItem::Discussion => ().into_any(),
         ChosenItem::Designs => view! { <p>{comparison_link(meeting)}</p> }.into_any(),
         ChosenItem::Mock => mock_details(meeting).into_any(),
     }
-}
-
-fn demo_details(demo: Demo<'_>) -> AnyView {
-    if lab_card(demo).is_none() {
-        return view! { <p class="muted">{describe_missing("lab", demo.lab())}</p> }.into_any();
-    }
-    let label = match demo {
-        Demo::Lesson(_) => "Open the lesson",
-        Demo::Run(_) => "Open the lab",
-    };
-    let url = demo_url(demo);
-    view! {
-        <p>
-            <a href=url>{label}</a>
-        </p>
-    }
-    .into_any()
 }
 
 /// Renders the problem, the pairs, and each role's link, if this book has the problem.
@@ -303,15 +256,10 @@ fn mock_details(meeting: &Meeting) -> Option<AnyView> {
     Some(view.into_any())
 }
 
-/// Renders the leader's advice for one item.
+/// Renders the leader's advice for an item that has no script.
 pub fn item_notes(subject: &Subject) -> AnyView {
     let advice = match subject {
-        Subject::Written(item) => {
-            return view! { <HtmlBlock markup=item.script.notes.clone() /> }.into_any();
-        }
-        Subject::Chosen(ChosenItem::Demo(_)) => {
-            "Take a vote before the next slide. Then change one setting at a time, and ask again."
-        }
+        Subject::Written(_) | Subject::Chosen(ChosenItem::Demo(_)) => return ().into_any(),
         Subject::Chosen(ChosenItem::Question(_) | ChosenItem::Discussion) => {
             "Give pairs two minutes, and have one pair answer aloud. Ask the others what they \
              would add."
@@ -336,11 +284,11 @@ pub fn leader_notes(full_meeting: &FullMeeting) -> AnyView {
     let items = full_meeting.agenda().into_iter().map(|item| {
         let title =
             format!("{} ({} min)", item_title(&item.subject, &full_meeting.meeting), item.minutes);
-        let script = match &item.subject {
-            Subject::Written(written) => {
+        let script = match own_demo::scripted(&item, &full_meeting.meeting) {
+            Some(written) => {
                 written.script.rounds().iter().map(round_notes).collect_view().into_any()
             }
-            Subject::Chosen(_) => item_notes(&item.subject),
+            None => item_notes(&item.subject),
         };
         view! {
             <section>
@@ -382,20 +330,4 @@ fn round_notes(round: &Round) -> AnyView {
         <HtmlBlock markup=round.notes.clone() />
     }
     .into_any()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_demo_never_opens_on_its_outcome() {
-        for (demo, url) in [
-            ("quorum", "lesson/quorum/"),
-            ("quorum;at=end", "lab/quorum/#run=quorum;watch=until;at=end"),
-            ("quorum;watch=together;at=1ms", "lab/quorum/#run=quorum;watch=together;at=1ms"),
-        ] {
-            assert_eq!(demo_url(Demo::parse(demo)), url);
-        }
-    }
 }

@@ -1,18 +1,10 @@
 //! A group's meetings as calendar events.
 
 use super::preparation::summarize;
-use crate::shared::calendar::{self, DAY_SECS, Event, EventTime};
+use crate::shared::calendar::{self, Event, EventTime};
 use crate::shared::head::GROUP_TITLE;
 use hb_book::Courses;
-use hb_study::groups::{FullMeeting, GroupPlan, Meeting, Schedule};
-use hb_study::time::parse_iso_date;
-
-const MINUTE_SECS: i64 = 60;
-const HOUR_SECS: i64 = 60 * MINUTE_SECS;
-
-/// Looks up how many seconds a time zone is ahead of UTC at a time in seconds since the Unix epoch.
-/// Returns `None` for an unknown zone.
-pub type ZoneOffset = fn(&str, i64) -> Option<i64>;
+use hb_study::groups::{FullMeeting, GroupPlan, Meeting, ZoneOffset};
 
 /// Returns an iCalendar file that has every meeting, and cancels the weeks that the group skips.
 /// `link` is the group's link, and `now` is in milliseconds since the Unix epoch.
@@ -24,25 +16,28 @@ pub fn to_ics(
     now: u64,
     offset: ZoneOffset,
 ) -> String {
-    let full_meetings = plan.full_meetings(courses);
-    let events =
-        full_meetings.iter().filter_map(|full_meeting| event(courses, full_meeting, link, offset));
+    let revision = plan.lineage.revision();
+    let held = plan.full_meetings(courses).into_iter();
+    let events = held.filter_map(|held| event(courses, plan, &held, link, offset));
 
-    let skipped = plan.schedule().map(Schedule::skipped_meetings).unwrap_or_default();
-    let cancellations = skipped.iter().filter_map(cancellation);
+    let skipped = plan.skipped_meetings().into_iter();
+    let cancellations = skipped.filter_map(|meeting| cancellation(&meeting, revision));
     calendar::to_ics(GROUP_TITLE, events.chain(cancellations), now)
 }
 
 fn event(
     courses: &Courses,
+    plan: &GroupPlan,
     full_meeting: &FullMeeting,
     link: &str,
     offset: ZoneOffset,
 ) -> Option<Event> {
     let meeting = &full_meeting.meeting;
+    let name = plan.schedule().map(|schedule| schedule.name.as_str());
+    let name = name.filter(|name| !name.is_empty()).unwrap_or(GROUP_TITLE);
     let title = match meeting.title.trim() {
-        "" => GROUP_TITLE.to_owned(),
-        title => format!("{}: {title}", GROUP_TITLE),
+        "" => name.to_owned(),
+        title => format!("{name}: {title}"),
     };
 
     let preparation = summarize(courses, full_meeting).join("\n");
@@ -51,7 +46,7 @@ fn event(
 
     Some(Event {
         id: event_id(meeting),
-        revision: meeting.revision,
+        revision: plan.lineage.revision(),
         time: event_time(full_meeting, offset)?,
         title,
         description: paragraphs.join("\n\n"),
@@ -59,11 +54,11 @@ fn event(
     })
 }
 
-fn cancellation(meeting: &Meeting) -> Option<Event> {
+fn cancellation(meeting: &Meeting, revision: u32) -> Option<Event> {
     Some(Event {
         id: event_id(meeting),
-        revision: meeting.revision,
-        time: EventTime::AllDay(parse_iso_date(&meeting.day)?),
+        revision,
+        time: EventTime::AllDay(meeting.start.as_ref()?.day),
         // Another week may have taken its date, so this must not read as if that one were canceled.
         title: "a topic that the study group skips".to_owned(),
         description: String::new(),
@@ -72,27 +67,18 @@ fn cancellation(meeting: &Meeting) -> Option<Event> {
 }
 
 fn event_id(meeting: &Meeting) -> String {
-    format!("meeting-{}", meeting.key())
+    format!("meeting-{}", meeting.key)
 }
 
 fn event_time(full_meeting: &FullMeeting, offset: ZoneOffset) -> Option<EventTime> {
-    let meeting = &full_meeting.meeting;
-    let day = parse_iso_date(&meeting.day)?;
-    let Some((hour, minute)) = meeting.time.split_once(':') else {
-        return Some(EventTime::AllDay(day));
-    };
+    let start = full_meeting.meeting.start.as_ref()?;
+    if start.time.is_none() {
+        return Some(EventTime::AllDay(start.day));
+    }
 
-    let hour: i64 = hour.parse().ok()?;
-    let minute: i64 = minute.parse().ok()?;
-    let local = day * DAY_SECS + hour * HOUR_SECS + minute * MINUTE_SECS;
-
-    // The offset depends on the UTC time that we're looking for. The first guess can be on the
-    // wrong side of a change to daylight saving time, and the second lookup corrects it.
-    let guess = offset(&meeting.zone, local).map(|ahead| local - ahead);
-    let utc = guess.and_then(|guess| offset(&meeting.zone, guess)).map(|ahead| local - ahead);
-
+    let utc = start.instant(offset);
     Some(EventTime::Timed {
-        start: utc.unwrap_or(local),
+        start: utc.unwrap_or_else(|| start.wall_time()),
         is_utc: utc.is_some(),
         minutes: full_meeting.agenda().iter().map(|item| u32::from(item.minutes)).sum(),
     })

@@ -1,25 +1,25 @@
 //! The forms with which a leader changes a meeting, whether it stands alone or is part of a course.
 
-use leptos::ev::{FocusEvent, SubmitEvent};
+use leptos::ev::SubmitEvent;
 use leptos::html::Select;
 use leptos::prelude::*;
 
-use super::agenda_view::{item_title, lab_title};
-use super::dates::zone_for;
-use super::start::interval_choices;
+use super::agenda_view::item_title;
+use super::date_form::DateForm;
+use super::own_demo;
 use super::state::OpenPlan;
 use crate::shared::challenges::challenges;
 use crate::shared::form;
 use crate::shared::library::Library;
-use hb_book::{Contents, Courses, ItemKind, PageCard};
+use hb_book::{Courses, ItemKind, PageCard};
 use hb_components::dom::focus;
 use hb_components::dom::tab;
-use hb_components::site::run_url::extract_run;
+use hb_components::site::run_url::lab_id;
 use hb_route::{Activity, ActivityKind};
-use hb_study::groups::{Demo, Meeting, format_assignment, parse_assignment};
+use hb_study::groups::{Addition, Demo, Meeting, format_assignment, parse_assignment};
 
-/// The most characters in a title, a note, or a question.
-const MAX_TEXT_CHARS: usize = 200;
+/// The most characters in a title, a note, a question, or an answer.
+const MAX_TEXT_CHARS: usize = 300;
 
 /// What takes the place of the preparation while the leader edits.
 #[component]
@@ -61,14 +61,16 @@ pub fn MeetingEditor(open: OpenPlan) -> impl IntoView {
 pub fn text_field(
     open: OpenPlan,
     label: &'static str,
-    name: &'static str,
+    name: &str,
     value: Memo<String>,
     set: Callback<String>,
 ) -> AnyView {
+    let name = StoredValue::new(name.to_owned());
+
     // The saved text tells apart fields with one name, and expires a draft if it changes.
     let key = move || {
         let saved = value.try_get_untracked()?;
-        Some(open.draft_name(&format!("{name}/{saved}")))
+        Some(open.draft_name(&format!("{}/{saved}", name.try_get_value()?)))
     };
     let keep = move |event| {
         if let Some(key) = key() {
@@ -99,7 +101,7 @@ pub fn text_field(
             <span>{label}</span>
             <input
                 type="text"
-                data-set=name
+                data-set=name.get_value()
                 maxlength=MAX_TEXT_CHARS
                 node_ref=input
                 on:input=keep
@@ -108,80 +110,6 @@ pub fn text_field(
         </label>
     }
     .into_any()
-}
-
-/// Renders a field for a date or a time, as `kind` says, which is saved as soon as it's complete.
-fn moment_field(
-    label: &'static str,
-    name: &'static str,
-    kind: &'static str,
-    value: Memo<String>,
-    set: Callback<String>,
-) -> AnyView {
-    let input = form::field_showing(value.into());
-    let save = move |event| _ = set.try_run(event_target_value(&event));
-
-    // A date that was refused, or left incomplete, would look saved.
-    let show_saved = move |event: FocusEvent| {
-        if let Some(saved) = value.try_get_untracked() {
-            event_target::<web_sys::HtmlInputElement>(&event).set_value(&saved);
-        }
-    };
-
-    view! {
-        <label class="field">
-            <span>{label}</span>
-            <input type=kind data-set=name node_ref=input on:change=save on:blur=show_saved />
-        </label>
-    }
-    .into_any()
-}
-
-/// The date, the time, and the note. In a course, they apply to every meeting.
-#[component]
-fn DateForm(open: OpenPlan) -> impl IntoView {
-    let is_course = open.plan.read_untracked().schedule().is_some();
-    let heading = if is_course { "For every meeting" } else { "When and where" };
-
-    let start = moment_field(
-        if is_course { "Start date" } else { "Date" },
-        "start",
-        "date",
-        Memo::new(move |_| open.plan.read().start().to_owned()),
-        Callback::new(move |day: String| open.edit(|plan| plan.set_start(&day))),
-    );
-    let time = moment_field(
-        "Time (optional)",
-        "start-time",
-        "time",
-        Memo::new(move |_| open.full_meeting.read().meeting.time.clone()),
-        Callback::new(move |time: String| {
-            let zone = zone_for(&time);
-            open.edit(|plan| plan.set_time(time, zone));
-        }),
-    );
-    let interval = is_course.then(|| {
-        interval_choices(
-            Signal::derive(move || open.plan.read().interval()),
-            Callback::new(move |interval| open.edit(|plan| plan.set_interval(interval))),
-        )
-    });
-    let note = text_field(
-        open,
-        "Note, such as where to meet",
-        "group-note",
-        Memo::new(move |_| open.full_meeting.read().meeting.note.clone()),
-        Callback::new(move |note| open.edit(|plan| plan.set_note(note))),
-    );
-
-    view! {
-        <section class="card">
-            <h3>{heading}</h3>
-            <div class="field-row">{start}{time}</div>
-            {interval}
-            {note}
-        </section>
-    }
 }
 
 /// Adds one of the leader's own questions to the agenda.
@@ -193,7 +121,7 @@ fn QuestionForm(open: OpenPlan) -> impl IntoView {
         event.prevent_default();
         let question = text.read_untracked().trim().to_owned();
 
-        open.edit_meeting(|meeting| meeting.own_questions.push(question));
+        open.try_edit_meeting(|meeting| meeting.add(Addition::Question(question)));
         if open.confirm("Your question is on the agenda.") {
             text.set(String::new());
         }
@@ -254,22 +182,16 @@ fn DemoForm(open: OpenPlan) -> impl IntoView {
 
     let add = move |event: SubmitEvent| {
         event.prevent_default();
-        let chosen = Some(scenario.get_untracked()).filter(|run| !run.is_empty());
-        let pasted = || parse_run_link(&link.read_untracked(), &contents.read_value());
-        let Some(run) = chosen.or_else(pasted) else {
-            open.status.set("Choose a demo, or paste a link from a lab’s “Share.”".to_owned());
-            return;
+        let pasted = || own_demo::parse_link(&link.read_untracked(), &contents.read_value());
+        let demo = match Demo::from_run(&scenario.read_untracked()).map_or_else(pasted, Ok) {
+            Ok(demo) => demo,
+            Err(problem) => return open.status.set(problem.to_owned()),
         };
 
         let full_meeting = open.full_meeting.get_untracked();
-        let place = selected.get_untracked();
-        let mut fits = false;
-        open.edit_meeting(|meeting| {
-            fits = full_meeting.add_demo(meeting, &run, &place);
-        });
-        if !fits {
-            open.status.set("This meeting can’t hold that run.".to_owned());
-        } else if open.confirm("The demo is on the agenda.") {
+        let place = Some(selected.get_untracked()).filter(|id| !id.is_empty());
+        open.try_edit_meeting(|meeting| full_meeting.add_demo(meeting, demo, place.as_deref()));
+        if open.confirm("The demo is on the agenda, where you can give it a title and an answer.") {
             scenario.set(String::new());
             link.set(String::new());
             replaced.set(String::new());
@@ -297,16 +219,6 @@ fn DemoForm(open: OpenPlan) -> impl IntoView {
             </button>
         </form>
     }
-}
-
-/// Returns the run in a link to one of this book's labs, without its note, which is arbitrary text
-/// meant for one person.
-fn parse_run_link(link: &str, contents: &Contents) -> Option<String> {
-    let run = extract_run(link.trim())?;
-    let fields: Vec<_> = run.split(';').filter(|field| !field.starts_with("note=")).collect();
-
-    let is_known = contents.labs.iter().any(|card| card.slug == Demo::parse(&run).lab());
-    is_known.then(|| fields.join(";"))
 }
 
 /// The preparation for the meeting on screen, and the menus that assign more.
@@ -418,7 +330,7 @@ fn activity_options(courses: &Courses, kind: ActivityKind) -> AnyView {
 /// Renders an option for each scenario, grouped by lab.
 fn scenario_options(courses: &Courses) -> AnyView {
     let choices = courses.scenarios.iter().map(|scenario| Choice {
-        heading: Some(lab_title(Demo::parse(&scenario.run))),
+        heading: lab_id(&scenario.run).map(own_demo::lab_title),
         value: scenario.run.clone(),
         text: scenario.name.clone(),
     });
@@ -492,21 +404,4 @@ fn page_menu(
         open.edit_meeting(|meeting| *slug(meeting) = (!chosen.is_empty()).then_some(chosen));
     });
     form::select(label, options, selected.into(), set)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn accepts_only_links_to_known_labs() {
-        let lab = PageCard { slug: "quorum".to_owned(), ..PageCard::default() };
-        let contents = Contents { labs: vec![lab], ..Contents::default() };
-
-        let link = "https://a.org/lab/quorum/#run=quorum;seed=1;note=look%20here;at=end).";
-        assert_eq!(parse_run_link(link, &contents).unwrap(), "quorum;seed=1;at=end");
-        for link in ["", "https://a.org/lab/quorum/", "https://a.org/#run=other;seed=1"] {
-            assert_eq!(parse_run_link(link, &contents), None, "{link}");
-        }
-    }
 }

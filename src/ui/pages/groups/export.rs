@@ -7,10 +7,11 @@ use leptos::prelude::*;
 use hb_book::Courses;
 use hb_components::dom::{download, url_codec};
 use hb_components::panels::share::{CopyState, CopyStatus};
-use hb_components::site::{clock, study_store};
+use hb_components::site::{clock, groups, study_store};
 use hb_route::Route;
 use hb_study::Document;
 use hb_study::groups::{MAX_NAME_CHARS, Meeting};
+use hb_study::time::format_iso_day;
 
 /// The export form, collapsed until the reader is ready.
 #[component]
@@ -30,13 +31,10 @@ pub fn ExportResponses(meeting: Meeting, courses: StoredValue<Arc<Courses>>) -> 
                 "This includes your name, what you’ve done from this list, your grades, your \
                  written answers, and your design if the list has a challenge. Nothing is sent \
                  automatically. If your leader collects answers, send them the link or the file \
-                 before the meeting."
+                 before the meeting. Sending again replaces what you sent."
             </p>
             <label class="field">
-                <span>
-                    "Your name, as the group will see it. If someone else has the same name, add \
-                     an initial."
-                </span>
+                <span>"Your name, as the group will see it"</span>
                 <input
                     type="text"
                     data-set="name"
@@ -73,7 +71,8 @@ fn ExportButtons(
     };
 
     let save = move |_| {
-        let day = meeting.with_value(|meeting| meeting.day.clone());
+        let day = meeting.read_value().start.as_ref().map(|start| format_iso_day(start.day));
+        let day = day.unwrap_or_default();
         let filename = format!("answers-{day}.json");
         let text = build_responses(meeting, courses).to_text();
 
@@ -114,6 +113,7 @@ fn ExportButtons(
 /// Returns the reader's responses for the meeting. Also saves them locally, since the reader is a
 /// participant too.
 fn build_responses(meeting: StoredValue<Meeting>, courses: StoredValue<Arc<Courses>>) -> Document {
+    study_store::update(|doc, now| doc.ensure_member_id(groups::random(), now));
     let responses = study_store::with_untracked(|doc| {
         doc.export_responses(&meeting.read_value(), &courses.read_value(), clock::now())
     });

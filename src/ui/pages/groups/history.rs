@@ -16,8 +16,9 @@ const MAX_STEPS: usize = 100;
 /// What the reader did to a plan.
 #[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// They edited it, with the week that has this key on screen.
-    Edit { week: Option<String> },
+    /// They edited it, with the meeting that has this key on screen. `past_count` of its meetings
+    /// were then past.
+    Edit { meeting: Option<String>, past_count: usize },
     /// They left it, or replaced it with a link's. `copy` is the text of
     /// [`hb_study::Document::copy_group_plan`].
     Discard { copy: String },
@@ -29,7 +30,7 @@ pub struct Step {
     pub change: Change,
     /// The earlier plan's URL fragment.
     before: String,
-    /// The later plan's [content](GroupPlan::content), unless the change left none.
+    /// The later plan's [state](state_of), unless the change left none.
     after: Option<String>,
 }
 
@@ -60,8 +61,8 @@ impl History {
 
     /// Adds a step, unless it changed nothing.
     pub fn record(&mut self, change: Change, before: &GroupPlan, after: Option<&GroupPlan>) {
-        let after = after.map(GroupPlan::content);
-        if after == Some(before.content()) {
+        let after = after.map(state_of);
+        if after == Some(state_of(before)) {
             return;
         }
 
@@ -71,10 +72,15 @@ impl History {
         }
     }
 
-    /// Returns the step that led to `shown`, which is the plan on screen if there is one.
-    pub fn last(&self, shown: Option<&GroupPlan>) -> Option<&Step> {
-        let content = shown.map(GroupPlan::content);
-        self.0.iter().rfind(|step| step.after == content)
+    /// Returns the step that led to `shown`.
+    pub fn last(&self, shown: &GroupPlan) -> Option<&Step> {
+        let state = Some(state_of(shown));
+        self.0.iter().rfind(|step| step.after == state)
+    }
+
+    /// Returns the last step, if the reader left a group in it.
+    pub fn last_departure(&self) -> Option<&Step> {
+        self.0.last().filter(|step| step.after.is_none())
     }
 
     /// Removes a step that has been undone.
@@ -85,11 +91,17 @@ impl History {
     }
 }
 
+/// Returns text that two versions of a plan share if only their lineages differ, as after Undo.
+fn state_of(plan: &GroupPlan) -> String {
+    format!("{} {}", plan.id, plan.content())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+    use hb_study::groups::Editor;
 
-    const EDIT: Change = Change::Edit { week: None };
+    const EDIT: Change = Change::Edit { meeting: None, past_count: 0 };
 
     fn meeting(day: u8, fields: &str) -> GroupPlan {
         let fragment = format!("meeting=1/2027-01-{day}/{fields}/end");
@@ -104,13 +116,14 @@ mod tests {
         history.record(EDIT, &plans[1], Some(&plans[2]));
 
         let mut shown = plans[2].clone();
-        for expected in ["ask=b/edit=3", "ask=a,b/edit=4"] {
-            let step = history.last(Some(&shown)).unwrap().clone();
-            shown = shown.edited(|plan| *plan = step.before().unwrap()).unwrap();
+        for (editor, expected) in [("x", "ask=b"), ("y", "ask=a,b")] {
+            let editor = Editor { last_edit: None, unused_id: editor.to_owned() };
+            let step = history.last(&shown).unwrap().clone();
+            shown = shown.edited(&editor, |plan| *plan = step.before().unwrap()).unwrap();
             history.forget(&step);
-            assert_eq!(shown, meeting(14, expected));
+            assert_eq!(shown.content(), meeting(14, expected).content());
         }
-        assert_eq!(history.last(Some(&shown)), None);
+        assert_eq!(history.last(&shown), None);
     }
 
     #[test]
@@ -119,9 +132,9 @@ mod tests {
         history.record(EDIT, &meeting(14, "ask=a"), Some(&meeting(14, "ask=b")));
         history.record(EDIT, &meeting(21, "ask=a"), Some(&meeting(21, "ask=a/edit=1")));
 
-        assert!(history.last(Some(&meeting(14, "ask=b"))).is_some());
-        assert_eq!(history.last(Some(&meeting(14, "ask=b,c"))), None);
-        assert_eq!(history.last(Some(&meeting(21, "ask=a"))), None);
-        assert_eq!(history.last(None), None);
+        assert!(history.last(&meeting(14, "ask=b")).is_some());
+        assert_eq!(history.last(&meeting(14, "ask=b,c")), None);
+        assert_eq!(history.last(&meeting(21, "ask=a")), None);
+        assert_eq!(history.last_departure(), None);
     }
 }

@@ -3,26 +3,25 @@
 
 use std::sync::Arc;
 
+use leptos::html::Details;
 use leptos::prelude::*;
 
 use super::agenda_view::{Agenda, leader_notes};
-use super::dates::{format_countdown, format_meeting_time};
 use super::editor::MeetingEditor;
 use super::export::ExportResponses;
-use super::postpone::PostponeButtons;
 use super::preparation::{other_answers, preparation};
 use super::present::{Cover, Presentation};
+use super::reschedule::RescheduleButtons;
 use super::responses::GroupResponses;
-use super::state::{Group, OpenPlan};
+use super::state::{Group, Notice, OpenPlan};
 use super::undo::UndoButton;
 use super::weeks::Weeks;
-use super::{absolute_url, calendar, round};
+use super::{absolute_url, calendar, own_demo, round};
 use hb_book::Courses;
-use hb_components::dom::{details, focus};
+use hb_components::dom::focus;
 use hb_components::panels::share::CopyStatus;
 use hb_components::site::{clock, study_store};
 use hb_study::groups::FullMeeting;
-use hb_study::time::parse_iso_date;
 
 /// The plan that the page shows, at one of its meetings.
 #[component]
@@ -33,19 +32,10 @@ pub fn PlanView(group: Group, courses: Arc<Courses>) -> impl IntoView {
             open.status.set(message);
         }
     });
-    Effect::new(move |_| return_to_demo(open));
+    Effect::new(move |_| untrack(|| return_to_demo(open)));
     let is_course = open.plan.read_untracked().schedule().is_some();
 
-    // A link can put another course in this one's place.
-    let course = Memo::new(move |_| open.plan.read().schedule().map(|plan| plan.course.clone()));
-    let group_id = Memo::new(move |_| open.plan.read().schedule().map(|plan| plan.group.clone()));
-    Effect::watch(move || group_id.track(), move |(), _, _| open.status.set(String::new()), false);
-    let content = move || {
-        course.track();
-        untrack(|| checked_meeting(open, is_course))
-    };
-    let leave = (is_course && open.is_saved).then(|| leave_course(open));
-    Some((content, leave))
+    Some((untrack(|| checked_meeting(open, is_course)), open.is_saved.then(|| leave(open))))
 }
 
 fn checked_meeting(open: OpenPlan, is_course: bool) -> AnyView {
@@ -65,9 +55,12 @@ fn checked_meeting(open: OpenPlan, is_course: bool) -> AnyView {
 /// Scrolls to the question whose demo the reader left for its lab, if they did.
 fn return_to_demo(open: OpenPlan) {
     let full_meeting = open.full_meeting.read_untracked();
-    let Some(week) = &full_meeting.week else { return };
+    let agenda = full_meeting.agenda().into_iter();
+    let mut scripts = agenda.filter_map(|item| own_demo::scripted(&item, &full_meeting.meeting));
+    let left = scripts.find_map(|script| round::left_round(&script, 0));
+    let must_choose = matches!(*open.group.notice.read(), Some(Notice::Diverged(_)));
 
-    if let Some(id) = week.items.iter().find_map(|item| round::left_round(item, 0)) {
+    if let Some(id) = left.filter(|_| !must_choose) {
         // The folds around it render their content after this effect.
         request_animation_frame(move || focus::go_to_id(&id));
     }
@@ -76,8 +69,12 @@ fn return_to_demo(open: OpenPlan) {
 fn meeting(open: OpenPlan, is_course: bool) -> AnyView {
     // On the day of the meeting, members come for its prompts and demos.
     let is_agenda_first = Memo::new(move |_| {
-        let day = parse_iso_date(&open.full_meeting.read().meeting.day);
-        day == Some(clock::local_time().date()) && !open.group.is_editing.get()
+        let clock = clock::reader_clock();
+        let start = open.full_meeting.read().meeting.start.clone();
+        let is_on = start.is_some_and(|start| {
+            start.for_reader(&clock).day <= clock.today() && !start.is_over(&clock)
+        });
+        is_on && !open.group.is_editing.get()
     });
     let before = move || {
         if open.group.is_editing.get() {
@@ -97,7 +94,7 @@ fn meeting(open: OpenPlan, is_course: bool) -> AnyView {
         let meeting = open.full_meeting.read().meeting.clone();
         view! {
             <ExportResponses meeting=meeting.clone() courses=open.courses />
-            <GroupResponses meeting />
+            <GroupResponses group=open.group meeting />
         }
     };
 
@@ -126,8 +123,8 @@ fn outdated_edits(open: OpenPlan) -> Option<AnyView> {
     let weeks = weeks.into_iter().map(|text| view! { <li>{text}</li> }).collect_view();
 
     // A member's edit would conflict with the leader's next link.
-    let plan = open.plan.get();
-    let is_read_only = !open.is_saved || !study_store::with(|doc| doc.leads(&plan));
+    let leads = study_store::with(|doc| doc.leads(&open.plan.read()));
+    let is_read_only = !open.is_saved || !(leads || open.group.is_editing.get());
     let clear = move |_| {
         focus::move_to_selector("[data-command=copy-link]");
         open.edit(|plan| plan.drop_outdated_edits(&open.courses.read_value()));
@@ -152,21 +149,23 @@ fn outdated_edits(open: OpenPlan) -> Option<AnyView> {
 fn header(open: OpenPlan) -> AnyView {
     let week = move || {
         let label = open.week_label(&open.full_meeting.get())?;
-        Some(view! { <p class="eyebrow">{label}</p> })
+        Some(view! { <p class="eyebrow">{format!("{label} · {}", open.plan.read().name())}</p> })
     };
     let title = move || {
-        open.full_meeting.with(|full_meeting| match full_meeting.meeting.title.trim() {
-            "" => format_meeting_time(&full_meeting.meeting),
-            title => title.to_owned(),
-        })
+        let meeting = &open.full_meeting.read().meeting;
+        let start = meeting.start.as_ref().filter(|_| meeting.title.trim().is_empty());
+        start.map_or_else(|| meeting.title.clone(), |start| start.describe(&clock::reader_clock()))
     };
     let when = move || {
         let meeting = &open.full_meeting.read().meeting;
-        let countdown = format_countdown(&meeting.day, clock::local_time().date())?;
+        let start = meeting.start.as_ref()?;
+        let clock = clock::reader_clock();
+
+        let countdown = start.countdown(&clock);
         if meeting.title.trim().is_empty() {
             Some(countdown)
         } else {
-            Some(format!("{} · {countdown}", format_meeting_time(meeting)))
+            Some(format!("{} · {countdown}", start.describe(&clock)))
         }
     };
     let about = move || {
@@ -200,14 +199,15 @@ fn Tools(open: OpenPlan) -> impl IntoView {
         let plan = open.plan.get_untracked();
         let link = absolute_url(&plan);
         let courses = open.courses.get_value();
-        let ics = calendar::to_ics(&courses, &plan, &link, clock::now(), clock::zone_offset);
+        let offset = clock::reader_clock_untracked().offset;
+        let ics = calendar::to_ics(&courses, &plan, &link, clock::now(), offset);
         open.status.set(crate::shared::calendar::download("study-group.ics", &ics));
     };
 
     let start_alone = move |_| {
-        let day = open.full_meeting.read_untracked().meeting.day.clone();
+        let key = open.full_meeting.read_untracked().meeting.key.clone();
         let mut meetings = open.plan.get_untracked().meetings().into_iter();
-        if let Some(meeting) = meetings.find(|meeting| meeting.day == day) {
+        if let Some(meeting) = meetings.find(|meeting| meeting.key == key) {
             open.group.start_alone(meeting);
         }
     };
@@ -266,7 +266,7 @@ fn Tools(open: OpenPlan) -> impl IntoView {
                     {edit_label}
                 </button>
                 <UndoButton open />
-                <PostponeButtons open />
+                <RescheduleButtons open />
                 <button
                     type="button"
                     data-command="alone"
@@ -291,38 +291,37 @@ fn Tools(open: OpenPlan) -> impl IntoView {
 /// Collapses the leader's buttons for a member. Anyone can open them, since a group may take turns.
 #[component]
 fn LeaderTools(open: OpenPlan, children: Children) -> impl IntoView {
-    let leads = Memo::new(move |_| {
-        let plan = open.plan.get();
-        study_store::with(|doc| doc.leads(&plan))
+    let is_leading = Memo::new(move |_| {
+        open.group.is_editing.get() || study_store::with(|doc| doc.leads(&open.plan.read()))
     });
-    let remember = move |event| {
-        let is_open = details::is_open(&event);
-        if open.is_saved && leads.try_get_untracked() == Some(!is_open) {
-            let plan = open.plan.get_untracked();
-            study_store::update(|doc, now| doc.set_leads(&plan, is_open, now));
+
+    // Nothing closes it but the member, whose focus may be inside when they stop editing.
+    let fold = NodeRef::<Details>::new();
+    Effect::new(move |_| {
+        if let Some(fold) = fold.get().filter(|_| is_leading.get()) {
+            fold.set_open(true);
         }
-    };
-    let is_open = move || leads.get() || open.group.is_editing.get();
+    });
 
     view! {
-        <details class="fold group-lead" data-own-state="" prop:open=is_open on:toggle=remember>
-            <summary hidden=open.group.is_editing>"For the leader"</summary>
+        <details class="fold group-lead" node_ref=fold open=is_leading.get_untracked()>
+            <summary hidden=is_leading>"For the leader"</summary>
             <div class="row">{children()}</div>
         </details>
     }
 }
 
-fn leave_course(open: OpenPlan) -> AnyView {
-    let leave = move |_| open.group.leave_course(&open.plan.get_untracked());
+fn leave(open: OpenPlan) -> AnyView {
+    let leave = move |_| open.group.leave(&open.plan.get_untracked());
     view! {
         <details class="fold group-step">
-            <summary>"Leave this course, or start another"</summary>
+            <summary>"Leave this group"</summary>
             <p>
                 "Your progress stays. To come back to these dates and changes, you’ll need the \
                  latest link."
             </p>
-            <button type="button" data-command="leave-course" data-press="once" on:click=leave>
-                "Leave this course"
+            <button type="button" data-command="leave-group" data-press="once" on:click=leave>
+                "Leave the group"
             </button>
         </details>
     }

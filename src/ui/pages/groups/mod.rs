@@ -6,17 +6,21 @@
 
 mod agenda_view;
 pub mod calendar;
-mod dates;
+mod date_form;
 mod editor;
 mod export;
 mod history;
+mod import;
 mod meeting_view;
+mod notice;
 mod offer;
-mod postpone;
+mod own_demo;
+mod own_groups;
 mod preparation;
 mod present;
 mod question;
 mod rearrange;
+mod reschedule;
 mod responses;
 mod round;
 mod slides;
@@ -28,19 +32,23 @@ mod undo;
 mod week_preview;
 mod weeks;
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 
+use self::import::ImportPrompt;
 use self::meeting_view::PlanView;
 use self::offer::CourseOffer;
-use self::responses::ImportPrompt;
-use self::state::{Group, Notice, Screen};
+use self::state::{Group, Screen};
+use crate::shared::form;
 use crate::shared::head::{GROUP_TITLE, page_title};
-use crate::shared::library::LoadState;
 use hb_components::dom::address;
 use hb_components::site::navigation::notify_when_ready;
-use hb_components::site::{study_store, versions};
-use hb_study::Document;
-use hb_study::groups::{FullMeeting, GroupPlan, Meeting};
+use hb_route::Route;
+use hb_study::groups::{GroupPlan, Meeting};
+
+/// The fragment that shows the book's courses to a reader who is already in a group.
+const OFFER_ANCHOR: &str = "courses";
 
 /// The page at `/group/`.
 #[component]
@@ -50,14 +58,18 @@ pub fn GroupPage() -> impl IntoView {
 
     let screen = move || match group.screen.get() {
         Screen::Offer => view! { <CourseOffer group /> }.into_any(),
-        Screen::Plan(_) => {
-            group.courses.get().view(|courses| view! { <PlanView group courses /> }.into_any())
-        }
+        Screen::Plan(source) => group.courses.get().view(|courses| {
+            form::fresh_for(
+                move || source.id(),
+                move |_| view! { <PlanView group courses=Arc::clone(&courses) /> }.into_any(),
+            )
+        }),
         Screen::Waiting => group.courses.get().view(|_| ().into_any()),
         Screen::Responses(link) => view! { <ImportPrompt group link /> }.into_any(),
     };
 
     let shows_offer = Memo::new(move |_| group.screen.get() == Screen::Offer);
+    let shows_plan = Memo::new(move |_| matches!(group.screen.get(), Screen::Plan(_)));
     let start = move |_| group.start_alone(Meeting::default());
 
     view! {
@@ -67,92 +79,21 @@ pub fn GroupPage() -> impl IntoView {
                 "Starting a course or opening a group’s link requires JavaScript and WebAssembly. "
                 "Without them, agree on dates and follow the weeks below."
             </p>
-            {move || group.notice.get().map(|notice| notice_view(group, notice))}
+            {move || shows_plan.get().then(|| own_groups::tabs(group))}
+            {move || group.notice.get().map(|notice| notice::view(group, notice))}
             {move || undo::discard_notice(group)}
             <div class="group-screen">{screen}</div>
-            {move || (!shows_offer.get()).then(|| own_meetings(group))}
-            <p class="group-own needs-wasm">
+            {move || (!shows_offer.get()).then(|| own_groups::cards(group))}
+            <p class="row group-own needs-wasm">
+                <a class="button" href=Route::Group.at(OFFER_ANCHOR) hidden=shows_offer>
+                    "Start another course"
+                </a>
                 <button type="button" data-command="empty-meeting" data-press="once" on:click=start>
                     "Plan a meeting on another topic"
                 </button>
             </p>
         </div>
     }
-}
-
-/// Says why the page doesn't show everything that the link describes.
-fn notice_view(group: Group, notice: Notice) -> AnyView {
-    let content = match notice {
-        Notice::Problems(problems) => {
-            problems.into_iter().map(|text| view! { <p>{text}</p> }).collect_view().into_any()
-        }
-        Notice::Conflict(link) => {
-            let copy = link.clone();
-            let versions = versions::replaced_by(move |doc, now| doc.save_group_plan(&copy, now));
-            let adopt = move |_| group.adopt(&link);
-            view! {
-                <p>
-                    "This link differs from the course or meeting that is saved in this browser \
-                     and shown here."
-                </p>
-                {versions}
-                <button type="button" data-command="use-link" on:click=adopt>
-                    "Replace it with the link’s"
-                </button>
-            }
-            .into_any()
-        }
-    };
-    view! {
-        <div class="notice storage-status group-notice" role="alert">
-            {content}
-        </div>
-    }
-    .into_any()
-}
-
-/// Lists the reader's single meetings, if they have any.
-fn own_meetings(group: Group) -> AnyView {
-    let meetings = Memo::new(move |_| {
-        if group.is_hydrated.get() { study_store::with(Document::group_plans) } else { Vec::new() }
-    });
-    let list = move || {
-        let meetings = Some(meetings.get()).filter(|plans| {
-            plans.len() > 1 || plans.iter().any(|plan| plan.schedule().is_none())
-        })?;
-        let LoadState::Ready(courses) = group.courses.get() else { return None };
-        let cards = meetings
-            .into_iter()
-            .filter_map(|plan| Some(meeting_card(&plan, plan.full_meetings(&courses).first()?)));
-        let cards = cards.collect_view();
-
-        Some(view! {
-            <section class="group-own">
-                <h2>"Your meetings"</h2>
-                <ul class="card-grid" role="list">
-                    {cards}
-                </ul>
-            </section>
-        })
-    };
-    list.into_any()
-}
-
-fn meeting_card(plan: &GroupPlan, full_meeting: &FullMeeting) -> AnyView {
-    let title = full_meeting.meeting.title.clone();
-    let time = dates::format_meeting_time(&full_meeting.meeting);
-    let url = plan.url();
-    view! {
-        <li>
-            <a href=url>
-                <div class="card-text">
-                    <strong>{title}</strong>
-                    <p>{time}</p>
-                </div>
-            </a>
-        </li>
-    }
-    .into_any()
 }
 
 /// Returns the ID of a week's preview on the page.

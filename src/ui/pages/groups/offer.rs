@@ -1,4 +1,4 @@
-//! The book's courses, for a reader who follows none. Each has a card for every week.
+//! The book's courses, for a reader to start. Each has a card for every week.
 //!
 //! The URL's fragment chooses the course or the week to show. Without JavaScript, the page shows
 //! them all, and the same links scroll to them.
@@ -11,14 +11,14 @@ use leptos_router::hooks::use_location;
 use super::present::{Cover, Presentation};
 use super::start::{FirstMeeting, ScheduleButton};
 use super::state::{Group, OpenPlan};
-use super::{own_meetings, week_anchor, week_preview};
+use super::{OFFER_ANCHOR, own_groups, week_anchor, week_preview};
 use crate::shared::library::{Library, LoadState, PageContent};
 use crate::shared::markup::HtmlBlock;
 use hb_book::{Course, Courses, ItemKind, Week};
 use hb_components::dom::{focus, scroll};
 use hb_components::kit::icon::Icon;
 use hb_route::Route;
-use hb_study::groups::{Meeting, Schedule};
+use hb_study::groups::{GroupPlan, Meeting};
 use hb_theory::prose;
 
 /// The course on screen, and the week of it that is open.
@@ -42,6 +42,12 @@ impl Place {
             week: week.map(|week| week.id.clone()),
         })
     }
+}
+
+/// Returns whether a URL's fragment is one of those that choose what this part of the page shows.
+pub fn has_anchor(courses: &Courses, anchor: &str) -> bool {
+    let place = Place::find(courses, anchor);
+    anchor == OFFER_ANCHOR || anchor == place.course || place.week.is_some()
 }
 
 /// What the courses and their weeks share.
@@ -95,7 +101,7 @@ fn offer_view(group: Group, courses: &Arc<Courses>) -> AnyView {
                     "Ready-made meetings with slides and live demos. Members need only a link."
                 </p>
                 // Below a course's weeks, a member's own meeting would look lost.
-                {own_meetings(group)}
+                {own_groups::cards(group)}
                 <nav class="tabs" aria-label="Courses">
                     {tabs}
                 </nav>
@@ -153,14 +159,14 @@ fn overview(offer: Offer, courses: &Courses, course: &Course) -> AnyView {
     let cards = (1..).zip(&course.weeks).map(|(number, week)| card(courses, course, number, week));
     let cards = cards.collect_view();
 
-    let schedule = Schedule::preview(&course.id, course.week_ids());
+    let id = course.id.clone();
     let buttons = move || {
         is_shown.get().then(|| {
             view! {
                 {slides_button(offer, "")}
                 <ScheduleButton
                     group=offer.group
-                    schedule=schedule.clone()
+                    course=id.clone()
                     first_meeting=offer.first_meeting
                 />
             }
@@ -254,7 +260,11 @@ fn week_buttons(offer: Offer) -> AnyView {
     let start_alone = move |_| {
         let Place { course, week } = offer.place.get_untracked();
         let template = week.map(|week| (course, week));
-        offer.group.start_alone(Meeting { template, ..offer.first_meeting.get() });
+        offer.group.start_alone(Meeting {
+            template,
+            start: offer.first_meeting.get(),
+            ..Meeting::default()
+        });
     };
     view! {
         {slides_button(offer, "primary")}
@@ -268,7 +278,7 @@ fn week_buttons(offer: Offer) -> AnyView {
 fn slides_button(offer: Offer, class: &'static str) -> AnyView {
     let present = move |_| {
         let Place { course, week } = offer.place.get_untracked();
-        offer.group.chosen.set(week.map(|week| Schedule::preview_key(&course, &week)));
+        offer.group.chosen.set(week.map(|week| GroupPlan::preview(&course).week_key(&week)));
         offer.cover.set(Some(Cover::Slides));
     };
     view! {

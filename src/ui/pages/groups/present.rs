@@ -72,7 +72,7 @@ fn interrupted_meeting(open: OpenPlan) -> Option<String> {
 
 /// Starts presenting the meeting on screen, in step with the speaker window.
 fn start(open: OpenPlan, is_restored: bool) -> Slideshow {
-    let meeting = open.full_meeting.read().meeting.key().to_owned();
+    let meeting = open.full_meeting.read().meeting.key.clone();
 
     let mut bookmark = slideshow::saved_bookmark().unwrap_or_default();
     if !is_restored {

@@ -4,7 +4,8 @@ use leptos::prelude::*;
 
 use super::state::OpenPlan;
 use hb_components::dom::{events, focus};
-use hb_study::groups::{Arrangement, GroupPlan, Rearrange};
+use hb_components::site::clock;
+use hb_study::groups::{Arrangement, Rearrange, Schedule};
 
 /// A list that the leader can rearrange.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,37 +20,60 @@ impl List {
     /// Returns the IDs to show, in order. The removed ones are shown only while they can be
     /// restored.
     pub fn shown_ids(self, open: OpenPlan) -> Vec<String> {
-        let (arrangement, defaults) = self.read(open);
-        if open.group.is_editing.get() {
-            arrangement.all(&defaults)
-        } else {
-            arrangement.kept(&defaults)
+        let mut ids = match self {
+            Self::Weeks => {
+                open.plan.read().schedule().map(Schedule::week_order).unwrap_or_default()
+            }
+            Self::Agenda => {
+                open.full_meeting.with(|shown| shown.meeting.agenda.all(&shown.item_ids()))
+            }
+        };
+        if !open.group.is_editing.get() {
+            ids.retain(|id| self.keeps(open, id));
+        }
+        ids
+    }
+
+    /// Returns whether the leader hasn't removed an entry.
+    fn keeps(self, open: OpenPlan, id: &str) -> bool {
+        match self {
+            Self::Weeks => {
+                open.full_meetings.read().iter().any(|kept| kept.meeting.week() == Some(id))
+            }
+            Self::Agenda => open.full_meeting.with(|shown| {
+                shown.meeting.agenda.kept(&shown.item_ids()).iter().any(|kept| kept == id)
+            }),
         }
     }
 
-    /// Returns the leader's changes, and the IDs in their original order.
-    fn read(self, open: OpenPlan) -> (Arrangement, Vec<String>) {
-        match self {
-            Self::Weeks => open.plan.with(|plan| {
-                let weeks =
-                    plan.schedule().map(|plan| (plan.weeks.clone(), plan.course_weeks.clone()));
-                weeks.unwrap_or_default()
-            }),
-            Self::Agenda => open.full_meeting.with(|full_meeting| {
-                (full_meeting.meeting.agenda.clone(), full_meeting.item_ids())
-            }),
-        }
+    /// Returns the list after a change to the entry `id`, if it allows that change.
+    fn after(self, open: OpenPlan, change: Rearrange, id: &str) -> Option<Rearranged> {
+        Some(match self {
+            Self::Weeks => {
+                let schedule =
+                    open.plan.read().schedule()?.rearranged(change, id, &clock::reader_clock());
+                Rearranged::Weeks(Box::new(schedule?))
+            }
+            Self::Agenda => {
+                let shown = open.full_meeting.read();
+                Rearranged::Agenda(shown.meeting.agenda.after(change, id, &shown.item_ids())?)
+            }
+        })
     }
+}
 
-    /// Saves the `arrangement` that follows a change to the entry `id`.
-    fn write(self, open: OpenPlan, id: &str, arrangement: Arrangement) {
+/// A [`List`] after a change.
+enum Rearranged {
+    Weeks(Box<Schedule>),
+    Agenda(Arrangement),
+}
+
+impl Rearranged {
+    /// Saves it. `id` is the entry that has changed.
+    fn save(self, open: OpenPlan, id: &str) {
         match self {
-            Self::Weeks => open.edit(|plan| {
-                if let GroupPlan::Course(schedule) = plan {
-                    schedule.weeks = arrangement;
-                }
-            }),
-            Self::Agenda => open.edit_meeting(|meeting| {
+            Self::Weeks(rearranged) => open.edit_schedule(|schedule| *schedule = *rearranged),
+            Self::Agenda(arrangement) => open.edit_meeting(|meeting| {
                 let is_removal = arrangement.is_removed(id) && !meeting.agenda.is_removed(id);
                 if !(is_removal && meeting.delete_own_item(id)) {
                     meeting.agenda = arrangement;
@@ -63,10 +87,7 @@ impl List {
 #[component]
 pub fn RowControls(open: OpenPlan, list: List, id: String, name: Signal<String>) -> impl IntoView {
     let id = StoredValue::new(id);
-    let state = Memo::new(move |_| list.read(open));
-    let after = move |change: Rearrange| {
-        state.with(|(arrangement, defaults)| arrangement.after(change, &id.read_value(), defaults))
-    };
+    let after = move |change: Rearrange| list.after(open, change, &id.read_value());
 
     let button = move |command: &'static str, press: &'static str, change: Signal<Rearrange>| {
         let text = move || match change.get() {
@@ -79,8 +100,8 @@ pub fn RowControls(open: OpenPlan, list: List, id: String, name: Signal<String>)
         let is_disabled = move || after(change.get()).is_none().then_some("true");
 
         let apply = move |event: leptos::ev::MouseEvent| {
-            if let Some(arrangement) = untrack(|| after(change.get())) {
-                list.write(open, &id.get_value(), arrangement);
+            if let Some(rearranged) = untrack(|| after(change.get())) {
+                rearranged.save(open, &id.get_value());
             }
             // Moving an element takes the focus away from it, and so does deleting it.
             let button = events::target(&event);
@@ -105,8 +126,7 @@ pub fn RowControls(open: OpenPlan, list: List, id: String, name: Signal<String>)
     };
 
     let toggle = Signal::derive(move || {
-        let is_kept = state
-            .with(|(arrangement, defaults)| arrangement.kept(defaults).contains(&id.read_value()));
+        let is_kept = list.keeps(open, &id.read_value());
         if is_kept { Rearrange::Remove } else { Rearrange::Restore }
     });
     (

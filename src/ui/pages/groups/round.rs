@@ -62,7 +62,8 @@ pub fn for_member(item: &Arc<WeekItem>, index: usize) -> Option<AnyView> {
     let round = item.script.rounds().into_iter().nth(index)?;
     let starts_open = was_left(item, &round, index, false) || left_round(item, index + 1).is_some();
     let is_revealed = RwSignal::new(round.ask.is_none() || starts_open);
-    let demo = round.answer_scene.is_some().then(|| demo(item, &round, index, is_revealed));
+    let frame = NodeRef::<Div>::new();
+    let demo = round.answer_scene.is_some().then(|| demo(item, &round, index, is_revealed, frame));
     let question = question(&round);
     let has_question = round.ask.is_some();
     let how_to_vote = round.poll.is_some().then(|| {
@@ -82,7 +83,14 @@ pub fn for_member(item: &Arc<WeekItem>, index: usize) -> Option<AnyView> {
         }
     };
     let rest = if has_question {
-        let on_toggle = Callback::new(move |is_open| is_revealed.set(is_open));
+        let on_toggle = Callback::new(move |is_open| {
+            // The old scene goes before the new one's lab has started, which would move the answer.
+            if let Some(frame) = frame.get_untracked() {
+                let style = format!("min-height: {}px", frame.offset_height());
+                let _ = frame.set_attribute("style", &style);
+            }
+            is_revealed.set(is_open);
+        });
         view! {
             <Fold class="group-reveal" summary=|| "Show the answer" starts_open on_toggle>
                 {rest()}
@@ -141,22 +149,20 @@ fn scene_id(item: &str, index: usize, is_voting: bool) -> String {
 }
 
 /// Renders a round's paused setup, which plays to its outcome when the answer is revealed.
-fn demo(item: &WeekItem, round: &Round, index: usize, is_revealed: RwSignal<bool>) -> AnyView {
+fn demo(
+    item: &WeekItem,
+    round: &Round,
+    index: usize,
+    is_revealed: RwSignal<bool>,
+    frame: NodeRef<Div>,
+) -> AnyView {
     let is_voting = Memo::new(move |_| !is_revealed.get());
-    let frame = NodeRef::<Div>::new();
     let plays_from = item.script.plays_from(round);
     let item_id = item.id.clone();
     let round = round.clone();
 
     let figure = move || {
         let is_voting = is_voting.get();
-
-        // The new scene is empty until its lab starts, which would move the answer below it.
-        if let Some(frame) = frame.get_untracked() {
-            let style = format!("min-height: {}px", frame.offset_height());
-            let _ = frame.set_attribute("style", &style);
-        }
-
         let scene = if is_voting { round.scene.clone() } else { round.answer_scene.clone() }?;
         let plays_from = plays_from.clone().filter(|_| !is_voting);
         let id = scene_id(&item_id, index, is_voting);

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 
-use super::agenda_view::{demo_at, item_notes, item_title, lab_card, topic_details};
-use super::dates::format_meeting_time;
+use super::agenda_view::{item_notes, item_title, topic_details};
+use super::own_demo;
 use super::preparation::{describe_time, outside_reading, summarize};
 use super::round::{self, SceneFigure};
 use super::state::OpenPlan;
@@ -13,9 +13,9 @@ use crate::shared::head::GROUP_TITLE;
 use crate::shared::library::Library;
 use crate::shared::markup::HtmlBlock;
 use hb_book::{Courses, LiveScene, Markup, Round, word_count};
-use hb_components::site::study_store;
+use hb_components::site::{clock, study_store};
 use hb_study::groups::{
-    AgendaItem, ChosenItem, Demo, FullMeeting, Meeting, Prompt, Slide, Subject, describe_missing,
+    AgendaItem, ChosenItem, FullMeeting, Meeting, Prompt, Slide, Subject, describe_missing,
 };
 
 /// The most words that fit on a slide in its usual type.
@@ -41,11 +41,11 @@ impl Deck {
             .full_meetings
             .get()
             .into_iter()
-            .skip_while(|full_meeting| full_meeting.meeting.key() != key);
+            .skip_while(|full_meeting| full_meeting.meeting.key != key);
         let full_meeting = onward.next().unwrap_or_else(|| open.full_meeting.get());
         let next = onward.next();
 
-        let participants = study_store::with(|doc| doc.participants(full_meeting.meeting.key()));
+        let participants = study_store::with(|doc| doc.participants(&full_meeting.meeting.key));
         Self {
             slides: full_meeting.slides(&participants),
             week_label: open.week_label(&full_meeting),
@@ -166,7 +166,7 @@ pub fn view(deck: &Deck, index: usize) -> Option<AnyView> {
 /// Returns the title slide, which has the agenda.
 fn opening(deck: &Deck) -> Content {
     let FullMeeting { meeting, week } = &deck.full_meeting;
-    let date = (!meeting.day.is_empty()).then(|| format_meeting_time(meeting));
+    let date = describe_start(meeting);
     let label = deck.week_label.iter().chain(&date).cloned().collect::<Vec<_>>().join(" · ");
     let title = if meeting.title.trim().is_empty() { GROUP_TITLE } else { &meeting.title };
 
@@ -212,10 +212,7 @@ fn closing(deck: &Deck) -> Content {
     let time = format!("{time} The group’s link has the full list.");
 
     Content {
-        label: match meeting.day.as_str() {
-            "" => "For the next meeting".to_owned(),
-            _ => format!("For {}", format_meeting_time(meeting)),
-        },
+        label: format!("For {}", describe_start(meeting).as_deref().unwrap_or("the next meeting")),
         title: format!("Next: {}", meeting.title),
         body: view! {
             <ul class="slide-list">{lines}</ul>
@@ -230,21 +227,31 @@ fn closing(deck: &Deck) -> Content {
 /// Returns the slide that asks about an agenda item, or the one that answers it.
 fn item(meeting: &Meeting, prompt: &Prompt, side: Side) -> Content {
     let Prompt { item, question } = prompt;
-    let (body, scene) = match (&item.subject, question) {
-        (_, Some(id)) => (interview_question(id, side), None),
-        (Subject::Written(written), None) => {
-            let round = written.script.first_round();
+    let scripted = own_demo::scripted(item, meeting).map(|written| written.script.first_round());
+    let notes = Some(
+        scripted.as_ref().map_or_else(|| item_notes(&item.subject), |round| block(&round.notes)),
+    );
+
+    let (body, scene) = match (question, scripted, &item.subject) {
+        (Some(id), ..) => (interview_question(id, side), None),
+        (None, Some(round), subject) => {
             let body = round_text(&round, side);
-            (body, if side == Side::Ask { round.scene } else { round.answer_scene })
+            // The leader's own question has nothing in bold for the answer to repeat.
+            let is_own_answer = matches!(subject, Subject::Chosen(_)) && side == Side::Answer;
+            let question = round.ask.filter(|_| is_own_answer).map(repeated);
+            let scene = if side == Side::Ask { round.scene } else { round.answer_scene };
+            ((question, body).into_any(), scene)
         }
-        (Subject::Chosen(topic), None) => chosen(meeting, *topic, side),
+        (None, None, Subject::Chosen(topic)) if *topic != ChosenItem::Discussion => {
+            (topic_details(meeting, *topic), None)
+        }
+        (None, None, _) => (paragraph("What surprised you, and what is still unclear?"), None),
     };
     let label = match side {
         Side::Ask => format!("{} · {} min", item.subject.kind().label(), item.minutes),
         Side::Answer => "Answer".to_owned(),
     };
 
-    let notes = Some(item_notes(&item.subject));
     Content { label, title: item_title(&item.subject, meeting), body, notes, scene }
 }
 
@@ -259,33 +266,9 @@ fn round_text(round: &Round, side: Side) -> AnyView {
     }
 }
 
-/// Returns the text and the scene for something that the leader chose.
-fn chosen(meeting: &Meeting, topic: ChosenItem, side: Side) -> (AnyView, Option<LiveScene>) {
-    let demo = match topic {
-        ChosenItem::Demo(index) => demo_at(meeting, index).filter(|demo| lab_card(*demo).is_some()),
-        ChosenItem::Discussion => {
-            return (paragraph("What surprised you, and what is still unclear?"), None);
-        }
-        ChosenItem::Question(_) | ChosenItem::Designs | ChosenItem::Mock => None,
-    };
-    let Some(demo) = demo else {
-        return (topic_details(meeting, topic), None);
-    };
-
-    let text = match side {
-        Side::Ask => demo.question().unwrap_or_else(|| "What will happen next?".to_owned()),
-        Side::Answer => "Watch how the run ends. Which setting would change that?".to_owned(),
-    };
-    let scene = LiveScene {
-        lab: demo.lab().to_owned(),
-        run: if side == Side::Ask { demo.question_link() } else { demo.outcome_link() },
-        visualization: demo.visualization().map(str::to_owned),
-        controls: Vec::new(),
-    };
-
-    // The scene has its own link to the lab.
-    let lesson_link = matches!(demo, Demo::Lesson(_)).then(|| topic_details(meeting, topic));
-    ((paragraph(&text), lesson_link).into_any(), Some(scene))
+/// Says when a meeting starts, unless it's only a preview.
+fn describe_start(meeting: &Meeting) -> Option<String> {
+    Some(meeting.start.as_ref()?.describe(&clock::reader_clock_untracked()))
 }
 
 /// Renders an interview question, or its short answer, once it has loaded.

@@ -36,7 +36,7 @@ pub fn SpeakerView(open: OpenPlan) -> impl IntoView {
     // This window follows the leader to any meeting of its own plan, but not another tab's.
     let is_in_plan = move |saved: &Bookmark| open.has_meeting(&saved.meeting);
     let initial = slideshow::saved_bookmark().filter(is_in_plan).unwrap_or_else(|| {
-        Bookmark::new(open.full_meeting.read_untracked().meeting.key(), clock::now())
+        Bookmark::new(&open.full_meeting.read_untracked().meeting.key, clock::now())
     });
 
     let bookmark = RwSignal::new(initial);

@@ -9,8 +9,8 @@ use leptos::prelude::*;
 use leptos_router::NavigateOptions;
 use leptos_router::hooks::{use_location, use_navigate};
 
-use super::absolute_url;
 use super::history::{Change, History, Step};
+use super::{absolute_url, offer};
 use crate::shared::form;
 use crate::shared::library::{Library, LoadState};
 use hb_book::Courses;
@@ -19,18 +19,17 @@ use hb_components::dom::tab;
 use hb_components::dom::{focus, url_codec};
 use hb_components::panels::share::CopyState;
 use hb_components::site::run_url::normalize;
-use hb_components::site::{clock, study_store};
+use hb_components::site::{clock, groups, study_store};
 use hb_route::Route;
 use hb_study::Document;
-use hb_study::groups::{FullMeeting, GroupPlan, Meeting, Schedule};
-
-/// The key in session storage of [`Group::chosen`].
-const CHOSEN_KEY: &str = "chosen meeting";
+use hb_study::groups::{
+    FullMeeting, GroupPlan, Meeting, Refusal, Relation, Schedule, is_question_anchor,
+};
 
 /// What the page shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Screen {
-    /// The book's courses, for a reader who follows none.
+    /// The book's courses.
     Offer,
     /// A course or a meeting.
     Plan(Source),
@@ -43,22 +42,27 @@ pub enum Screen {
 /// Where the plan on screen comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Source {
-    /// The saved course with [`Group::plan_id`], or else the one that was saved last.
-    Course,
-    /// The saved meeting with [`Group::plan_id`].
-    Meeting,
+    /// The saved plan with this [`GroupPlan::id`].
+    Saved(String),
     /// What could be read of a damaged link.
-    Damaged(GroupPlan),
+    Damaged(Box<GroupPlan>),
 }
 
 impl Source {
+    /// Returns text that tells it from any other source.
+    pub fn id(&self) -> String {
+        match self {
+            Self::Saved(id) => id.clone(),
+            Self::Damaged(plan) => plan.fragment(),
+        }
+    }
+
     /// Returns the plan, and subscribes to it.
-    fn plan(&self, plan_id: RwSignal<String>) -> Option<GroupPlan> {
-        study_store::with(|doc| match self {
-            Self::Course => doc.group_plan(&plan_id.read()).or_else(|| Some(doc.course()?.into())),
-            Self::Meeting => doc.group_plan(&plan_id.read()),
-            Self::Damaged(plan) => Some(plan.clone()),
-        })
+    fn plan(&self) -> Option<GroupPlan> {
+        match self {
+            Self::Saved(id) => study_store::with(|doc| doc.group_plan(id)),
+            Self::Damaged(plan) => Some((**plan).clone()),
+        }
     }
 }
 
@@ -67,8 +71,10 @@ impl Source {
 pub enum Notice {
     /// It's damaged, as these messages explain.
     Problems(Vec<String>),
-    /// It has this plan, which could undo the edits to the saved one.
-    Conflict(GroupPlan),
+    /// It has this plan, which was edited apart from the saved one.
+    Diverged(GroupPlan),
+    /// It has this plan, from which the saved one was made.
+    Outdated(GroupPlan),
 }
 
 /// The whole page's state.
@@ -84,9 +90,6 @@ pub struct Group {
     /// Whether the leader's controls are shown.
     pub is_editing: RwSignal<bool>,
     history: RwSignal<History>,
-    /// The [`GroupPlan::id`] in the URL, or empty. It isn't part of the screen, so that the editor
-    /// keeps its focus when that changes.
-    plan_id: RwSignal<String>,
     /// It outlives the screens, because starting a course copies its link and replaces the form.
     pub copied: CopyState,
     /// What to tell the reader when the next plan appears.
@@ -103,31 +106,33 @@ impl Group {
         let is_hydrated = form::hydrated();
         let notice = RwSignal::new(None);
         let is_editing = editor_state();
-        let plan_id = RwSignal::new(String::new());
         let chosen = chosen_meeting();
         let history = RwSignal::new(History::default());
         Effect::new(move |_| history.set(History::load()));
-
-        let requested = RwSignal::new(Screen::Offer);
-        let fragment = use_location().hash;
-        Effect::new(move |_| {
-            study_store::open();
-            let (screen, problem) = open_link(&normalize(&fragment.get()), &courses.get(), plan_id);
-            if problem.is_some() {
-                is_editing.set(false);
-            }
-            requested.set(screen);
-            notice.set(problem);
-        });
-        let screen = Memo::new(move |_| match requested.get() {
-            Screen::Plan(source) if source.plan(plan_id).is_none() => Screen::Offer,
-            screen => screen,
-        });
 
         let navigate = use_navigate();
         let replace_url = Callback::new(move |url: String| {
             let options = NavigateOptions { replace: true, scroll: false, ..Default::default() };
             navigate(&format!("/{url}"), options);
+        });
+
+        // It's `None` where the URL leaves the choice to the page.
+        let requested = RwSignal::new(Some(Screen::Offer));
+        let fragment = use_location().hash;
+        Effect::new(move |_| {
+            study_store::open();
+            let fragment = normalize(&fragment.get());
+            let courses = courses.get();
+            let (screen, problem) = untrack(|| open_link(&fragment, &courses));
+            if matches!(problem, Some(Notice::Problems(_) | Notice::Diverged(_))) {
+                is_editing.set(false);
+            }
+            requested.set(screen.or_else(|| untrack(soonest_group)));
+            notice.set(problem);
+        });
+        let screen = Memo::new(move |_| {
+            let exists = |screen: &Screen| !matches!(screen, Screen::Plan(source) if source.plan().is_none());
+            requested.get().filter(exists).or_else(soonest_group).unwrap_or(Screen::Offer)
         });
 
         Self {
@@ -138,7 +143,6 @@ impl Group {
             chosen,
             is_editing,
             history,
-            plan_id,
             copied: CopyState::new(),
             arrival_message: StoredValue::new(None),
             replace_url,
@@ -147,43 +151,55 @@ impl Group {
 
     /// Saves a new plan as one that the reader leads, and shows it.
     pub fn start(self, plan: &GroupPlan) {
-        study_store::update(|doc, now| doc.save_group_plan(plan, now));
-        study_store::update(|doc, now| doc.set_leads(plan, true, now));
-        self.show(plan, None);
+        let plan = match self.courses.get_untracked() {
+            LoadState::Ready(courses) => plan.clone().completed(&courses),
+            _ => plan.clone(),
+        };
+        study_store::update(|doc, now| doc.save_group_plan(&plan, now));
+        self.show(&plan, None);
     }
 
     /// Starts a plan with only this meeting, and opens it in the editor.
     pub fn start_alone(self, meeting: Meeting) {
-        let today = clock::local_time_untracked().date();
-        self.start(&study_store::with_untracked(|doc| doc.plan_alone(meeting, today)));
+        self.start(&groups::plan_alone(meeting));
         self.is_editing.set(true);
     }
 
-    /// Saves a link's plan in place of the one that conflicts with it.
+    /// Saves a link's plan in place of the one that it has diverged from.
     pub fn adopt(self, link: &GroupPlan) {
-        let replaced = study_store::with_untracked(|doc| doc.saved_version(link));
-        self.record_discard(replaced, Some(link));
-
+        self.record_discard(&link.id, Some(link));
         study_store::update(|doc, now| doc.adopt_link(link, now));
         self.notice.set(None);
-        self.choose(None);
+        self.show(link, None);
     }
 
-    /// Returns the step that led to what is on screen, and subscribes to it.
-    pub fn last_step(self) -> Option<Step> {
-        let shown = match self.screen.get() {
-            Screen::Offer => None,
-            Screen::Plan(Source::Damaged(_)) | Screen::Waiting | Screen::Responses(_) => {
-                return None;
-            }
-            Screen::Plan(source) => Some(source.plan(self.plan_id)?),
-        };
-        let step = self.history.read().last(shown.as_ref()).cloned()?;
+    /// Goes back to an earlier version of a plan. That's a new revision, so members follow it.
+    pub fn revert_to(self, earlier: &GroupPlan) {
+        let saved = study_store::with_untracked(|doc| doc.group_plan(&earlier.id));
+        let Some(saved) = saved else { return };
 
-        // A course that the reader left must not come back in place of one that they follow now.
-        let is_taken =
-            |plan: GroupPlan| study_store::with(|doc| doc.saved_version(&plan).is_some());
-        (shown.is_some() || !step.before().is_some_and(is_taken)).then_some(step)
+        match groups::save_revision(&saved, earlier.clone()) {
+            Ok(plan) => {
+                let change = Change::Edit { meeting: None, past_count: count_past(&plan) };
+                self.update_history(|history| history.record(change, &saved, Some(&plan)));
+                self.show(&plan, None);
+            }
+            Err(refusal) => self.notice.set(Some(Notice::Problems(vec![refusal.to_string()]))),
+        }
+    }
+
+    /// Returns the step that led to the plan on screen, and subscribes to it.
+    pub fn last_step(self) -> Option<Step> {
+        let Screen::Plan(source @ Source::Saved(_)) = self.screen.get() else { return None };
+        self.history.read().last(&source.plan()?).cloned()
+    }
+
+    /// Returns the step in which the reader left a group, if that's the last thing they did and they
+    /// haven't joined it again. Subscribes to it.
+    pub fn last_departure(self) -> Option<Step> {
+        let step = self.history.read().last_departure().cloned()?;
+        let id = step.before()?.id;
+        study_store::with(|doc| doc.group_plan(&id).is_none()).then_some(step)
     }
 
     /// Brings back the plan that a [`Change::Discard`] removed.
@@ -193,14 +209,15 @@ impl Group {
         study_store::update(|doc, now| doc.overwrite(&copy, now));
         self.update_history(|history| history.forget(step));
 
-        let restored = study_store::with_untracked(|doc| doc.saved_version(&plan));
+        let restored = study_store::with_untracked(|doc| doc.group_plan(&plan.id));
         self.show(&restored.unwrap_or(plan), None);
     }
 
-    /// Keeps a copy of a saved plan that is about to give way to `successor`, or to none.
-    fn record_discard(self, plan: Option<GroupPlan>, successor: Option<&GroupPlan>) {
-        let Some(plan) = plan else { return };
-        let copy = study_store::with_untracked(|doc| doc.copy_group_plan(plan.id()).to_lines());
+    /// Keeps a copy of the saved plan with this ID, which is about to give way to `successor`, or to
+    /// none.
+    fn record_discard(self, id: &str, successor: Option<&GroupPlan>) {
+        let Some(plan) = study_store::with_untracked(|doc| doc.group_plan(id)) else { return };
+        let copy = study_store::with_untracked(|doc| doc.copy_group_plan(id).to_lines());
         self.update_history(|history| history.record(Change::Discard { copy }, &plan, successor));
     }
 
@@ -218,7 +235,7 @@ impl Group {
         self.choose(key);
     }
 
-    /// Shows the reader's course, or else the book's courses.
+    /// Shows the group that meets soonest, or else the book's courses.
     pub fn show_home(self) {
         self.is_editing.set(false);
         self.replace_url.run(Route::Group.url());
@@ -240,14 +257,13 @@ impl Group {
         study_store::update(|doc, now| doc.mark_shared(plan, now));
     }
 
-    /// Stops following a course, and shows another or offers the book's courses again.
-    pub fn leave_course(self, course: &GroupPlan) {
-        self.record_discard(Some(course.clone()), None);
+    /// Leaves a group, and shows another or offers the book's courses again.
+    pub fn leave(self, plan: &GroupPlan) {
+        self.record_discard(&plan.id, None);
 
-        // The course's link would save it again on the next reload.
-        self.replace_url.run(Route::Group.url());
-        study_store::update(|doc, now| doc.leave_group(course, now));
-        self.choose(None);
+        // Its link would save it again on the next reload.
+        self.show_home();
+        study_store::update(|doc, now| doc.leave_group(plan, now));
     }
 }
 
@@ -257,9 +273,9 @@ fn chosen_meeting() -> RwSignal<Option<String>> {
     let chosen = RwSignal::new(None);
     Effect::new(move |previous: Option<()>| {
         if previous.is_none() {
-            chosen.set(tab::read_text(CHOSEN_KEY));
+            chosen.set(tab::read_text(groups::CHOSEN_MEETING_KEY));
         }
-        tab::write_text(CHOSEN_KEY, &chosen.get().unwrap_or_default());
+        tab::write_text(groups::CHOSEN_MEETING_KEY, &chosen.get().unwrap_or_default());
     });
     chosen
 }
@@ -293,44 +309,66 @@ fn editor_state() -> RwSignal<bool> {
     is_editing
 }
 
-/// Saves the plan in a URL fragment if that's safe, and returns what to show.
-fn open_link(
-    fragment: &str,
-    courses: &LoadState<Courses>,
-    plan_id: RwSignal<String>,
-) -> (Screen, Option<Notice>) {
-    let home = Screen::Plan(Source::Course);
-    plan_id.set(String::new());
+/// Returns how many of a plan's meetings are past.
+pub fn count_past(plan: &GroupPlan) -> usize {
+    plan.past_meetings(&clock::reader_clock_untracked()).len()
+}
+
+/// Returns the screen of the group that meets soonest, and subscribes to the reader's groups.
+fn soonest_group() -> Option<Screen> {
+    let plans = study_store::with(|doc| doc.group_plans(&clock::reader_clock_untracked()));
+    Some(Screen::Plan(Source::Saved(plans.into_iter().next()?.id)))
+}
+
+/// Saves the plan in a URL fragment if that's safe. Returns what to show, unless the fragment
+/// doesn't say.
+fn open_link(fragment: &str, courses: &LoadState<Courses>) -> (Option<Screen>, Option<Notice>) {
     let (link, mut warnings) = match GroupPlan::parse(fragment) {
         Some(Ok(parsed)) => parsed,
-        Some(Err(error)) => return (home, Some(Notice::Problems(vec![error]))),
-        None if fragment.starts_with(url_codec::FRAGMENT_PREFIX) => {
-            return (Screen::Responses(fragment.to_owned()), None);
-        }
-        None => return (home, None),
+        Some(Err(error)) => return (None, Some(Notice::Problems(vec![error]))),
+        None => return (screen_at(fragment, courses), None),
     };
 
     let LoadState::Ready(courses) = courses else {
-        return (Screen::Waiting, None);
+        return (Some(Screen::Waiting), None);
     };
     match link.check(courses) {
         Ok(unknown_weeks) => warnings.extend(unknown_weeks),
-        Err(error) => return (home, Some(Notice::Problems(vec![error]))),
+        Err(error) => return (None, Some(Notice::Problems(vec![error]))),
     }
 
     // A damaged link must not replace the saved plan, or pass for a complete one later.
     let link = link.completed(courses);
     if !warnings.is_empty() {
-        return (Screen::Plan(Source::Damaged(link)), Some(Notice::Problems(warnings)));
+        let screen = Screen::Plan(Source::Damaged(Box::new(link)));
+        return (Some(screen), Some(Notice::Problems(warnings)));
     }
 
-    plan_id.set(link.id().to_owned());
-    let screen = if link.schedule().is_some() { home } else { Screen::Plan(Source::Meeting) };
-    if study_store::with_untracked(|doc| doc.conflicts_with(&link)) {
-        return (screen, Some(Notice::Conflict(link)));
+    let link = study_store::with(|doc| doc.identify(link));
+    let screen = Screen::Plan(Source::Saved(link.id.clone()));
+    let notice = match study_store::with(|doc| doc.relation_of(&link)) {
+        Relation::Current => {
+            study_store::update(|doc, now| doc.adopt_link(&link, now));
+            None
+        }
+        // A member's old links, as in their calendar, just lead to the group.
+        Relation::Outdated if !study_store::with(|doc| doc.leads(&link)) => None,
+        Relation::Outdated => Some(Notice::Outdated(link)),
+        Relation::Diverged => Some(Notice::Diverged(link)),
+    };
+    (Some(screen), notice)
+}
+
+/// Returns the screen that a fragment other than a group's link asks for.
+fn screen_at(fragment: &str, courses: &LoadState<Courses>) -> Option<Screen> {
+    if fragment.starts_with(url_codec::FRAGMENT_PREFIX) {
+        return Some(Screen::Responses(fragment.to_owned()));
     }
-    study_store::update(|doc, now| doc.adopt_link(&link, now));
-    (screen, None)
+    let is_in_offer = match courses {
+        LoadState::Ready(courses) => offer::has_anchor(courses, fragment),
+        _ => !fragment.is_empty() && !is_question_anchor(fragment),
+    };
+    is_in_offer.then_some(Screen::Offer)
 }
 
 /// The plan on screen.
@@ -356,13 +394,13 @@ impl OpenPlan {
         let Screen::Plan(source) = group.screen.get_untracked() else {
             return None;
         };
-        let initial = untrack(|| source.plan(group.plan_id))?;
+        let initial = untrack(|| source.plan())?;
         let is_saved = !matches!(source, Source::Damaged(_));
         let courses = StoredValue::new(courses);
 
         // The views can run once more after the plan is deleted, before they are removed.
         let plan = Memo::new(move |_| {
-            let plan = source.plan(group.plan_id);
+            let plan = source.plan();
             plan.unwrap_or_else(|| initial.clone()).completed(&courses.read_value())
         });
         Some(Self::from_plan(group, courses, plan, is_saved))
@@ -370,8 +408,8 @@ impl OpenPlan {
 
     /// Returns the state for previewing a course's slides. It has no dates, and isn't saved.
     pub fn preview(group: Group, courses: Arc<Courses>, course: &str) -> Option<Self> {
-        let schedule = Schedule::preview(course, courses.course(course)?.week_ids());
-        let plan = Memo::new(move |_| GroupPlan::from(schedule.clone()));
+        let preview = GroupPlan::preview(&courses.course(course)?.id).completed(&courses);
+        let plan = Memo::new(move |_| preview.clone());
         Some(Self::from_plan(group, StoredValue::new(courses), plan, false))
     }
 
@@ -386,15 +424,12 @@ impl OpenPlan {
         let full_meeting = Memo::new(move |_| {
             let full_meetings = full_meetings.read();
             let key = group.chosen.get();
-            let today = clock::local_time().date();
+            let clock = clock::reader_clock();
 
             let chosen = full_meetings
                 .iter()
-                .find(|full_meeting| Some(full_meeting.meeting.key()) == key.as_deref());
-            let is_next = |full_meeting: &&FullMeeting| {
-                full_meeting.is_upcoming(today) || full_meeting.meeting.day.is_empty()
-            };
-            let next = full_meetings.iter().find(is_next);
+                .find(|full_meeting| Some(&full_meeting.meeting.key) == key.as_ref());
+            let next = full_meetings.iter().find(|next| !next.meeting.is_over(&clock));
             chosen.or(next).or(full_meetings.last()).cloned().unwrap_or_default()
         });
 
@@ -404,9 +439,8 @@ impl OpenPlan {
 
     /// Returns the name of a draft that belongs to the meeting on screen.
     pub fn draft_name(self, field: &str) -> String {
-        let meeting = self
-            .full_meeting
-            .try_with_untracked(|full_meeting| full_meeting.meeting.key().to_owned());
+        let meeting =
+            self.full_meeting.try_with_untracked(|full_meeting| full_meeting.meeting.key.clone());
         format!("meeting/{}/{field}", meeting.unwrap_or_default())
     }
 
@@ -415,77 +449,84 @@ impl OpenPlan {
         self.full_meetings
             .read_untracked()
             .iter()
-            .any(|full_meeting| full_meeting.meeting.key() == key)
+            .any(|full_meeting| full_meeting.meeting.key == key)
     }
 
     /// Returns a meeting's place in its course, as in `Week 2 of 8`.
     pub fn week_label(self, full_meeting: &FullMeeting) -> Option<String> {
         let full_meetings = self.full_meetings.read();
-        let key = full_meeting.meeting.week_key.as_deref()?;
-        let index = full_meetings.iter().position(|other| other.meeting.key() == key)?;
-        Some(format!(
-            "{} of {}",
-            full_meeting.meeting.interval.name_meeting(index + 1),
-            full_meetings.len()
-        ))
+        let Meeting { key, interval, .. } = &full_meeting.meeting;
+        let index = full_meetings.iter().position(|other| other.meeting.key == *key)?;
+        Some(format!("{} of {}", interval.as_ref()?.name_meeting(index + 1), full_meetings.len()))
     }
 
     /// Changes the plan, and saves it as a step that can be undone. The same meeting stays on
     /// screen, unless it's removed.
     pub fn edit(self, change: impl FnOnce(&mut GroupPlan)) {
+        self.try_edit(|plan| {
+            change(plan);
+            Ok(())
+        });
+    }
+
+    /// Like [`Self::edit`], for a change that can be refused.
+    fn try_edit(self, change: impl FnOnce(&mut GroupPlan) -> Result<(), Refusal>) {
         // A field that is removed with its page reports a change.
         let Some(before) = self.plan.try_get_untracked() else { return };
-        let week = self.full_meeting.read_untracked().meeting.week_key.clone();
+        let meeting = Some(self.full_meeting.read_untracked().meeting.key.clone());
 
-        if self.save(change) {
+        let mut changed = before.clone();
+        if self.save(change(&mut changed).map(|()| changed)) {
             let after = self.plan.get_untracked();
-            let change = Change::Edit { week };
+            let change = Change::Edit { meeting, past_count: count_past(&after) };
             self.group.update_history(|history| history.record(change, &before, Some(&after)));
         }
     }
 
     /// Returns the edit that led to the plan on screen, and subscribes to it.
     pub fn last_edit(self) -> Option<Step> {
-        self.group.last_step().filter(|step| matches!(step.change, Change::Edit { .. }))
+        let step = self.group.last_step()?;
+        let Change::Edit { past_count, .. } = step.change else { return None };
+
+        // Undo must not move a meeting that has been held since.
+        let clock = clock::reader_clock();
+        let before = step.before()?.completed(&self.courses.read_value()).past_meetings(&clock);
+        let past = self.plan.read().past_meetings(&clock);
+        past.iter().skip(past_count).all(|held| before.contains(held)).then_some(step)
     }
 
     /// Reverses the [last edit](Self::last_edit), and shows the meeting in which it was made.
     pub fn undo_edit(self) {
         let Some(step) = untrack(|| self.last_edit()) else { return };
-        let (Change::Edit { week }, Some(before)) = (&step.change, step.before()) else { return };
+        let (Change::Edit { meeting, .. }, Some(before)) = (&step.change, step.before()) else {
+            return;
+        };
         let before = before.completed(&self.courses.read_value());
 
-        if self.save(|plan| *plan = before) {
+        if self.save(Ok(before)) {
             self.group.update_history(|history| history.forget(&step));
-            self.group.chosen.set(week.clone());
+            self.group.chosen.set(meeting.clone());
             self.status.set("Undone.".to_owned());
         }
     }
 
-    /// Saves the next revision of the plan. Returns `false`, and says why, if it can't.
-    fn save(self, change: impl FnOnce(&mut GroupPlan)) -> bool {
-        let old = self.plan.get_untracked();
-        let Some(new) = old.edited(change) else {
-            self.status.set("That’s too much for one link. Remove something first.".to_owned());
-            return false;
-        };
-        let delta = match study_store::with_untracked(|doc| doc.save_edit(&old, &new, clock::now()))
-        {
-            Ok(delta) => delta,
-            Err(problem) => {
-                self.status.set(problem);
+    /// Saves a changed plan as the next revision. Returns `false`, and says why, if it can't.
+    fn save(self, changed: Result<GroupPlan, Refusal>) -> bool {
+        let shown = self.full_meeting.read_untracked().meeting.key.clone();
+        self.group.chosen.set(Some(shown.clone()));
+
+        let saved =
+            changed.and_then(|changed| groups::save_revision(&self.plan.get_untracked(), changed));
+        match saved {
+            Ok(plan) => self.group.replace_url.run(plan.url()),
+            Err(refusal) => {
+                self.status.set(refusal.to_string());
                 return false;
             }
-        };
+        }
 
-        let shown = self.full_meeting.read_untracked().meeting.week_key.clone();
-        self.group.chosen.set(shown.clone());
-        self.group.plan_id.set(new.id().to_owned());
-        study_store::update(|_, _| delta);
-        self.group.replace_url.run(new.url());
-
-        let Meeting { week_key, title, .. } = self.full_meeting.get_untracked().meeting;
-        let has_changed = week_key != shown;
+        let Meeting { key, title, .. } = self.full_meeting.get_untracked().meeting;
+        let has_changed = key != shown;
         self.status.set(if has_changed {
             format!("Now editing “{title}.”")
         } else {
@@ -503,13 +544,24 @@ impl OpenPlan {
         is_saved
     }
 
+    /// Changes the course's schedule, and saves the plan.
+    pub fn edit_schedule(self, change: impl FnOnce(&mut Schedule)) {
+        self.edit(|plan| plan.schedule_mut().map_or((), change));
+    }
+
     /// Changes the meeting on screen, and saves the plan.
     pub fn edit_meeting(self, change: impl FnOnce(&mut Meeting)) {
-        self.edit(|plan| {
-            let day = self.full_meeting.read_untracked().meeting.day.clone();
-            if let Some(meeting) = plan.meeting_mut(&day) {
-                change(meeting);
-            }
+        self.try_edit_meeting(|meeting| {
+            change(meeting);
+            Ok(())
+        });
+    }
+
+    /// Like [`Self::edit_meeting`], for a change that can be refused.
+    pub fn try_edit_meeting(self, change: impl FnOnce(&mut Meeting) -> Result<(), Refusal>) {
+        self.try_edit(|plan| {
+            let key = self.full_meeting.read_untracked().meeting.key.clone();
+            plan.meeting_mut(&key).map_or(Ok(()), change)
         });
     }
 }

@@ -1,10 +1,10 @@
-//! The controls that undo an edit, leaving a course, and replacing a plan with a link's.
+//! The controls that undo an edit, leaving a group, and replacing a plan with a link's.
 
 use leptos::ev;
 use leptos::prelude::*;
 
 use super::history::Change;
-use super::state::{Group, OpenPlan, Screen};
+use super::state::{Group, OpenPlan};
 use hb_components::dom::events;
 use hb_components::kit::icon::Icon;
 use hb_components::player::shortcuts::is_undo;
@@ -41,15 +41,16 @@ pub fn UndoButton(open: OpenPlan) -> impl IntoView {
 
 /// Offers the way back to a plan that the reader has just left or replaced.
 pub fn discard_notice(group: Group) -> Option<AnyView> {
-    let step = group.last_step().filter(|step| matches!(step.change, Change::Discard { .. }))?;
+    let departure = group.last_departure().map(|step| (step, "You left the group."));
+    let (step, text) = departure.or_else(|| {
+        let step =
+            group.last_step().filter(|step| matches!(step.change, Change::Discard { .. }))?;
+        Some((step, "The link’s version replaced the one that was saved here."))
+    })?;
     if group.is_editing.get() || group.notice.read().is_some() {
         return None;
     }
 
-    let text = match group.screen.get() {
-        Screen::Offer => "You left the course.",
-        _ => "The link’s version replaced the one that was saved here.",
-    };
     let view = view! {
         <p class="notice row design-notice" role="status">
             {text}

@@ -5,8 +5,8 @@ use leptos::prelude::*;
 use super::rearrange::{List, RowControls};
 use super::state::OpenPlan;
 use hb_components::kit::icon::Icon;
+use hb_components::site::clock;
 use hb_study::groups::FullMeeting;
-use hb_study::time::{format_day, parse_iso_date};
 
 /// Every week, as a button that shows it. While the course is being edited, the removed weeks are
 /// listed too.
@@ -47,12 +47,16 @@ fn WeekRow(open: OpenPlan, id: String, name: String) -> impl IntoView {
         let index = full_meetings.iter().position(is_this_week)?;
         Some((index + 1, full_meetings[index].meeting.clone()))
     });
-    let key = move || slot.get().and_then(|(_, meeting)| meeting.week_key);
-    let number = move || slot.get().map(|(number, meeting)| meeting.interval.name_meeting(number));
-    let date = move || Some(format_day(parse_iso_date(&slot.get()?.1.day)?));
+    let key = move || slot.get().map(|(_, meeting)| meeting.key);
+    let number = move || {
+        slot.get().and_then(|(number, meeting)| Some(meeting.interval?.name_meeting(number)))
+    };
+    let date =
+        move || Some(slot.get()?.1.start?.describe_briefly(&clock::reader_clock_untracked()));
 
     let is_removed = move || slot.read().is_none();
-    let current = move || (key() == open.full_meeting.read().meeting.week_key).then_some("true");
+    let current =
+        move || (key().as_ref() == Some(&open.full_meeting.read().meeting.key)).then_some("true");
     let marker = move || current().map(|_| Icon::ChevronRight.name());
     let show = move |_| {
         // The status is about the week that was on screen.

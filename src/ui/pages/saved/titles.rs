@@ -2,6 +2,7 @@
 
 use crate::shared::library::{Library, LoadState};
 use hb_book::PageCard;
+use hb_components::site::study_store;
 use hb_study::saved::Writing;
 
 /// Returns a title such as `Mock interview: Design a ticket sale`, fetching the list that has it if
@@ -37,6 +38,6 @@ fn subject(library: &Library, writing: &Writing) -> Option<String> {
             let mut problems = sets.iter().flat_map(|set| &set.problems);
             problems.find(|problem| problem.key == *key).map(|problem| problem.title.clone())
         }
-        Writing::Group(_) => None,
+        Writing::Group(id) => study_store::with(|doc| Some(doc.group_plan(id)?.name())),
     }
 }

@@ -5,10 +5,8 @@ use ics::properties::{Description, DtStart, Status, Summary};
 use ics::{ICalendar, escape_text};
 
 use hb_components::dom::download;
-use hb_study::time::format_iso_day;
+use hb_study::time::{DAY_SECS, format_iso_day};
 
-/// The length of a day in seconds, ignoring changes of the UTC offset.
-pub(crate) const DAY_SECS: i64 = 86_400;
 /// The most bytes that a line may have, without its line break.
 const MAX_LINE_BYTES: usize = 75;
 /// What continues a long line on the next one.

@@ -103,6 +103,43 @@ pub fn field_showing(value: Signal<String>) -> NodeRef<Input> {
     field
 }
 
+/// Renders a labeled field for a date, as in `2027-01-14`, which its form requires.
+pub fn date_field(label: &'static str, name: &'static str, value: RwSignal<String>) -> AnyView {
+    let field = field_showing(value.into());
+    view! {
+        <label class="field">
+            <span>{label}</span>
+            <input
+                type="date"
+                required
+                min="2000-01-01"
+                max="9999-12-31"
+                data-set=name
+                node_ref=field
+                on:input=move |event| value.set(event_target_value(&event))
+            />
+        </label>
+    }
+    .into_any()
+}
+
+/// Renders a labeled field for a time, as in `18:30`.
+pub fn time_field(label: String, name: &'static str, value: RwSignal<String>) -> AnyView {
+    let field = field_showing(value.into());
+    view! {
+        <label class="field">
+            <span>{label}</span>
+            <input
+                type="time"
+                data-set=name
+                node_ref=field
+                on:input=move |event| value.set(event_target_value(&event))
+            />
+        </label>
+    }
+    .into_any()
+}
+
 /// Renders a labeled menu. `options` are the values with their labels.
 pub fn select(
     label: &'static str,

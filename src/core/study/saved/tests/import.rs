@@ -2,7 +2,8 @@
 
 use proptest::prelude::*;
 
-use crate::groups::{GroupPlan, Meeting, Schedule};
+use crate::groups::GroupPlan;
+use crate::groups::testing::plan;
 use crate::interviews::attempt::BUILT_DESIGNS;
 use crate::interviews::{AttemptId, Note};
 use crate::saved::Writing;
@@ -42,7 +43,7 @@ impl Place {
 
     fn write(&self, doc: &Document, text: &str, now: u64) -> Document {
         let save_plan = |mut plan: GroupPlan| {
-            plan.set_note(text.to_owned());
+            text.clone_into(&mut plan.note);
             doc.save_group_plan(&plan, now)
         };
         match self {
@@ -53,8 +54,8 @@ impl Place {
             Self::EditorDesign => BUILT_DESIGNS.set(doc, "chat/1", &text.to_owned(), now),
             Self::Answer => doc.set_my_answer(QUESTION, text, now),
             Self::Exercise => doc.save_exercise_answer(EXERCISE, text, now),
-            Self::Course => save_plan(Schedule::parse("1/a/b/2027-01-07/end").unwrap().0.into()),
-            Self::Meeting => save_plan(Meeting { day: DAY.into(), ..Meeting::default() }.into()),
+            Self::Course => save_plan(plan("course=1/a/b/2027-01-07/end")),
+            Self::Meeting => save_plan(plan(&format!("meeting=1/{DAY}/end"))),
         }
     }
 
@@ -67,8 +68,8 @@ impl Place {
             Self::EditorDesign => doc.attempt(&attempt()).built_design().unwrap_or_default().into(),
             Self::Answer => doc.my_answer(QUESTION),
             Self::Exercise => doc.exercise_answer(EXERCISE).into(),
-            Self::Course => doc.course().unwrap_or_default().note,
-            Self::Meeting => doc.meeting_on(DAY).unwrap_or_default().note,
+            Self::Course => doc.group_plan("b").map(|plan| plan.note).unwrap_or_default(),
+            Self::Meeting => doc.group_plan(DAY).map(|plan| plan.note).unwrap_or_default(),
         }
     }
 

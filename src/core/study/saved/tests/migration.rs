@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 
 use super::store::{FakeStorage, marks, open, saved};
+use crate::groups::testing::clock;
 use crate::interviews::{Flag, List};
 use crate::saved::{DOCUMENT_KEY, Migration, OldCopy, Storage, Store, TOMBSTONE_KEY};
 use crate::{Document, parse_document};
@@ -126,7 +127,7 @@ fn a_rerun_restores_nothing_that_was_deleted_and_replaces_nothing_newer() {
     // The clock is far behind the old data's.
     let doc = store.document();
     let changes = Document::from_iter([
-        doc.leave_group(&doc.group_plans()[0], 1),
+        doc.leave_group(&doc.group_plans(&clock("2027-01-01 00:00", "UTC"))[0], 1),
         doc.save_code("echo/reply", "newer", 1),
         doc.latest_attempt("ticket-sale").unwrap().save_drawing("", 1),
         doc.undo_review("design/ticket-sale/change", 1),
