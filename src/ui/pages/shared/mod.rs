@@ -18,6 +18,7 @@ pub mod markup;
 pub(crate) mod model_answer;
 pub mod not_found;
 pub(crate) mod practice_nav;
+pub(crate) mod question_filter;
 pub(crate) mod quiz;
 pub mod report;
 pub(crate) mod run_mount;

@@ -2,10 +2,10 @@
 
 use leptos::prelude::*;
 
-use super::filter::{Filter, List};
 use super::{Selection, matching};
 use crate::shared::form;
 use crate::shared::library::Library;
+use crate::shared::question_filter::{Filter, List};
 use hb_book::Level;
 use hb_components::site::study_store;
 use hb_route::Route;

@@ -2,7 +2,6 @@
 //! place.
 
 mod controls;
-mod filter;
 mod list;
 
 use std::sync::Arc;
@@ -10,10 +9,10 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use leptos_router::hooks::use_query_map;
 
-use self::filter::{Filter, List};
 use crate::shared::filter_url;
 use crate::shared::head::{QUESTIONS_TITLE, page_title};
 use crate::shared::library::{Library, LoadState, PageContent};
+use crate::shared::question_filter::{Filter, List};
 use hb_book::{QuestionCard, QuestionList};
 use hb_components::site::navigation::notify_when_ready;
 use hb_components::site::study_store;

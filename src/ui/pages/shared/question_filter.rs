@@ -8,7 +8,7 @@ use hb_route::Route;
 
 /// The two lists of questions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum List {
+pub enum List {
     #[default]
     Core,
     Scenarios,
@@ -25,18 +25,18 @@ impl List {
 
 /// The reader's choices. The default shows every core question.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Filter {
-    pub(super) list: List,
+pub struct Filter {
+    pub list: List,
     /// A chapter's slug.
-    pub(super) topic: Option<String>,
-    pub(super) level: Option<Level>,
+    pub topic: Option<String>,
+    pub level: Option<Level>,
     /// What the reader has typed.
-    pub(super) text: String,
+    pub text: String,
 }
 
 impl Filter {
     /// Reads a URL's query. Whatever is unknown in it matches everything.
-    pub(super) fn from_query(query: &ParamsMap, is_topic: impl Fn(&str) -> bool) -> Self {
+    pub fn from_query(query: &ParamsMap, is_topic: impl Fn(&str) -> bool) -> Self {
         let has_scenarios = query.get_str("list") == Some("scenarios");
         Self {
             list: if has_scenarios { List::Scenarios } else { List::Core },
@@ -47,7 +47,7 @@ impl Filter {
     }
 
     /// Returns the URL that opens the page with this filter, relative to the site root.
-    pub(super) fn url(&self) -> String {
+    pub fn url(&self) -> String {
         Route::Questions.url() + &self.to_query().to_query_string()
     }
 
@@ -61,7 +61,7 @@ impl Filter {
         fields.into_iter().filter_map(|(name, value)| Some((name, value?.to_owned()))).collect()
     }
 
-    pub(super) fn matches(&self, card: &QuestionCard) -> bool {
+    pub fn matches(&self, card: &QuestionCard) -> bool {
         self.list == List::of(card)
             && self.topic.as_ref().is_none_or(|topic| *topic == card.chapter)
             && self.level.is_none_or(|level| level == card.level)
