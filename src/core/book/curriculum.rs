@@ -100,7 +100,7 @@ pub struct Topic {
     pub sections: Vec<SectionCard>,
     /// The first lesson of each lab that the chapter links to, in order.
     pub lessons: Vec<LessonCard>,
-    /// The IDs of the questions that suit each [`Level`](crate::Level), core questions first.
+    /// The IDs of the questions at each [`Level`](crate::Level), apart from the specialist ones.
     pub questions: [Vec<String>; 3],
     /// The card keys of its problems, in the order that they are set: lab problems (`run/…`), and
     /// then written exercises (`exercise/…`).

@@ -1,12 +1,15 @@
 //! The reader's answers. Each is saved as an answer to a card, wherever on the site it was given.
 
-use crate::document::CARDS;
+use crate::document::{CARDS, Table};
 use crate::{Answer, Answers, Document, Grade, Points};
 use hb_book::question_key;
 
 /// If the clock is behind a card's previous answer by less than this many seconds (a day), a new
 /// answer is still ordered after it.
 const MAX_CLOCK_ROLLBACK_SECS: u64 = 86_400;
+
+/// Whether the reader knew a card the first time that a drill or a check asked it, by its key.
+pub(crate) const KNOWN_AT_SIGHT: Table<bool> = Table::new("known-at-sight");
 
 impl Document {
     /// Returns a delta that records an answer to a card.
@@ -19,7 +22,28 @@ impl Document {
     #[must_use]
     pub fn record_points(&self, card: &str, grade: Grade, points: Points, now: u64) -> Self {
         let answer = Answer { at: self.next_answer_time(card, now), grade };
-        CARDS.set(self, card, &Answers::answering(answer, Some(points)), now)
+        let delta = CARDS.set(self, card, &Answers::answering(answer, Some(points)), now);
+
+        let is_question = card.starts_with(&question_key(""));
+        if is_question { delta.merged(&self.note_first_sight(card, grade, now)) } else { delta }
+    }
+
+    /// Returns a delta that keeps a card out of the flashcards, if this is its first answer and the
+    /// reader knew it.
+    pub(crate) fn note_first_sight(&self, card: &str, grade: Grade, now: u64) -> Self {
+        if grade != Grade::Known || self.review_history(card).is_some() {
+            return Self::default();
+        }
+        KNOWN_AT_SIGHT.set(self, card, &true, now)
+    }
+
+    /// Returns whether a card stays out of the flashcards: the reader knew it at first sight, and has
+    /// neither fallen short on it nor added it since.
+    #[must_use]
+    pub fn needs_no_review(&self, card: &str) -> bool {
+        let is_always_known =
+            |answers: &Answers| answers.iter().all(|answer| answer.grade == Grade::Known);
+        KNOWN_AT_SIGHT.is_set(self, card) && self.review_history(card).is_some_and(is_always_known)
     }
 
     /// Returns a delta that makes a card due, without counting as an answer to it.

@@ -4,8 +4,8 @@ mod activities;
 mod topics;
 
 use hb_book::{
-    Book, Chapter, Difficulty, Heading, LessonCard, Level, MockInterview, SectionCard, Segment,
-    Topic, WorkedDesign, WorkedDesignCard, reading_time,
+    Book, Chapter, Difficulty, Heading, LessonCard, Level, MockInterview, QuestionKind,
+    SectionCard, Segment, Topic, WorkedDesign, WorkedDesignCard, reading_time,
 };
 use hb_sim::lesson::Script;
 
@@ -107,7 +107,9 @@ fn topic(chapter: &Chapter, lessons: &[Script]) -> Topic {
         })
     };
     let ids = |level| {
-        let questions = chapter.questions.iter().filter(|question| question.suits(level));
+        let general =
+            chapter.questions.iter().filter(|question| question.kind != QuestionKind::Specialist);
+        let questions = general.filter(|question| question.level == level);
         questions.map(|question| question.id.clone()).collect()
     };
 

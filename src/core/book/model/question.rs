@@ -51,11 +51,6 @@ pub struct Question {
 }
 
 impl Question {
-    /// Returns whether a reader at this level should practice it.
-    pub fn suits(&self, reader: Level) -> bool {
-        self.kind.suits(self.level, reader)
-    }
-
     /// Returns the heading and the text of each part that it has after the short answer.
     pub fn details(&self) -> impl Iterator<Item = (&'static str, &Markup)> {
         let parts = [("Full answer", &self.full), ("Common mistakes", &self.mistakes)];
@@ -73,18 +68,6 @@ pub enum QuestionKind {
     Scenario,
     /// A scenario that depends on the details of a product. Study plans leave these out.
     Specialist,
-}
-
-impl QuestionKind {
-    /// Returns whether a reader at one level should practice a question of this kind at another.
-    fn suits(self, question: Level, reader: Level) -> bool {
-        match self {
-            // Senior candidates are asked the basics too.
-            Self::Core => question <= reader,
-            Self::Scenario => question == reader,
-            Self::Specialist => false,
-        }
-    }
 }
 
 /// A follow-up to an interview question.
@@ -139,9 +122,9 @@ pub struct QuestionCard {
 }
 
 impl QuestionCard {
-    /// Returns whether a reader at this level should practice it.
+    /// Returns whether a drill may ask it of a reader at this level.
     pub fn suits(&self, reader: Level) -> bool {
-        self.kind.suits(self.level, reader)
+        self.level <= reader && self.kind != QuestionKind::Specialist
     }
 }
 

@@ -135,6 +135,15 @@ impl Document {
         filtered
     }
 
+    /// Returns the records of one table.
+    pub(crate) fn filter_table(&self, table: &'static str) -> Self {
+        let mut filtered = Self::default();
+        for (id, record) in self.records_under(table, "") {
+            filtered.merge_record(&child_key(table, id), record);
+        }
+        filtered
+    }
+
     /// Returns a delta that writes each of `version`'s records again, so that it's the latest.
     #[must_use]
     pub fn overwrite(&self, version: &Self, now: u64) -> Self {

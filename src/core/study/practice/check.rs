@@ -3,6 +3,7 @@
 //! Starting a check saves the cards that it may ask, none of which has an answer yet. Its answers
 //! are ordinary answers to those cards, so its progress is derived, and survives a reload.
 
+use crate::cards::KNOWN_AT_SIGHT;
 use crate::document::{CURRENT, Table};
 use crate::{Answer, Document, Grade};
 use hb_book::CheckTopic;
@@ -122,10 +123,33 @@ impl Document {
     /// in its chapter, it plans the day again.
     #[must_use]
     pub fn answer_check(&self, card: &str, grade: Grade, now: u64) -> Self {
-        let review = self.record_review(card, grade, now);
+        let review =
+            self.record_review(card, grade, now).merged(&self.note_first_sight(card, grade, now));
         let answered_at = review.first_answer(card).map_or(now, |answer| answer.at * 1_000);
 
         review.merged(&CHECKED_CARD.set(self, CURRENT, &card.to_owned(), now.max(answered_at)))
+    }
+
+    /// Returns the chapters on which the reader has answered in any check, each with whether they
+    /// missed nothing. Only the cards that have an answer in `answers` count.
+    pub(super) fn checked_topics<'a>(
+        &self,
+        topics: &'a [CheckTopic],
+        answers: &Self,
+    ) -> Vec<(&'a str, bool)> {
+        // A quiz that was answered after reading its chapter doesn't show what the reader came with.
+        let latest = CHECK_CARDS.get(self, CURRENT).map_or(&[][..], Vec::as_slice);
+        let was_checked =
+            |card: &String| latest.contains(card) || KNOWN_AT_SIGHT.is_set(self, card);
+
+        let result = |topic: &'a CheckTopic| {
+            let first_grade = |card: &String| Some(answers.first_answer(card)?.grade);
+            let is_missed = topic.cards.iter().any(|card| first_grade(card) == Some(Grade::Missed));
+            let is_known =
+                topic.cards.iter().any(|card| was_checked(card) && first_grade(card).is_some());
+            (is_missed || is_known).then_some((topic.chapter.as_str(), !is_missed))
+        };
+        topics.iter().filter_map(result).collect()
     }
 
     /// Returns when the reader last answered in a check, in milliseconds since the Unix epoch.

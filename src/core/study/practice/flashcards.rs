@@ -38,7 +38,8 @@ pub struct Candidate<'a> {
 /// A card's scheduling status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CardStatus {
-    /// Never reviewed, and its source section is unread.
+    /// Not in the reader's deck: they have never reviewed it and its source section is unread, or
+    /// it [needs no review](Document::needs_no_review).
     Locked,
     /// Available but never reviewed.
     New,
@@ -86,6 +87,7 @@ impl FlashcardQueue {
 
             let queued = QueuedCard { index, seconds: card.seconds };
             let status = match memory {
+                _ if doc.needs_no_review(card.key) => CardStatus::Locked,
                 Some(memory) if memory.is_due(time) => {
                     due.push((memory.retrievability(time), queued));
                     CardStatus::Due
@@ -163,7 +165,9 @@ impl Document {
     /// Returns the number of previously reviewed cards that are due.
     #[must_use]
     pub fn cards_due(&self, time: LocalTime) -> usize {
-        let flashcards = CARDS.iter(self).filter(|(key, _)| !key.starts_with(EXERCISE_PREFIX));
+        let flashcards = CARDS
+            .iter(self)
+            .filter(|(key, _)| !key.starts_with(EXERCISE_PREFIX) && !self.needs_no_review(key));
         let memories =
             flashcards.filter_map(|(_, card)| MemoryState::from_answers(card.value, time));
         memories.filter(|memory| memory.is_due(time)).count()
@@ -220,6 +224,22 @@ mod tests {
 
         let doc = doc.merged(&doc.record_review("l", Grade::Known, NOW));
         assert_eq!(doc.cards_due(at(0)), 0);
+    }
+
+    #[test]
+    fn a_question_that_was_known_at_first_sight_is_never_due_until_it_is_missed_or_added() {
+        const KEY: &str = "question/dns";
+        let known = with_reviews(&[KEY, KEY], Grade::Known, at(0));
+        let card = Candidate { key: KEY, is_read: true, seconds: 30 };
+        assert_eq!(known.cards_due(at(99)), 0);
+        assert!(FlashcardQueue::build([card], &known, at(99)).next_batch().0.is_empty());
+
+        for change in
+            [known.add_to_flashcards(KEY, NOW), known.record_review(KEY, Grade::Hard, NOW)]
+        {
+            let doc = known.merged(&change);
+            assert_eq!(doc.merged(&doc.record_review(KEY, Grade::Known, NOW)).cards_due(at(99)), 1);
+        }
     }
 
     #[test]

@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::Document;
+use crate::cards::KNOWN_AT_SIGHT;
 use crate::document::{CARDS, CURRENT, Table, child_key};
 use crate::time::{LocalTime, is_date, parse_iso_date};
 
@@ -71,6 +72,10 @@ pub struct Schedulable {
     pub is_review: bool,
     /// Whether it came up after today was planned, and so waits for a later day.
     pub is_late: bool,
+    /// The day that it's meant for, if it recurs. It then chooses its day before the other tasks.
+    pub due_on: Option<i64>,
+    /// Whether it gets no day, whatever room there is.
+    pub is_left_out: bool,
     /// The day on which it was done, in days since the Unix epoch.
     pub done_on: Option<i64>,
 }
@@ -129,11 +134,16 @@ impl Calendar {
 
         for &index in order {
             let task = &tasks[index];
-            if days[index].is_some() {
+            if days[index].is_some() || task.is_left_out {
                 continue;
             }
 
             let last_day = self.last_day_for(task);
+            if let Some(due_on) = task.due_on {
+                let days_from_due = due_on.max(self.first_day)..=last_day.unwrap_or(i64::MAX);
+                days[index] = bookings.book(task, days_from_due);
+                continue;
+            }
             days[index] = match (task.priority, last_day) {
                 (Priority::Final, Some(last_day)) => {
                     bookings.book(task, (self.first_day..=last_day).rev())
@@ -176,7 +186,10 @@ impl Calendar {
 fn booking_order(tasks: &[Schedulable], cutoff: usize, calendar: Calendar) -> Vec<usize> {
     let is_final = |&index: &usize| tasks[index].priority == Priority::Final;
     let (finals, mut others): (Vec<_>, Vec<_>) = (0..tasks.len()).partition(is_final);
-    others.sort_by_key(|&index| tasks[index].priority == Priority::Optional && index >= cutoff);
+    others.sort_by_key(|&index| {
+        let task = &tasks[index];
+        (task.due_on.is_none(), task.priority == Priority::Optional && index >= cutoff)
+    });
 
     if calendar.last_day.is_some() {
         finals.into_iter().rev().chain(others).collect()
@@ -319,9 +332,9 @@ impl Document {
     #[must_use]
     pub fn answers_when_planned(&self, time: LocalTime) -> Self {
         let planned_at = self.check_answered_at().max(self.goal_set_at()).map(|at| at / 1_000);
-        let is_early = |at: u64| Some(at) <= planned_at || time.date_of(at) < time.date();
+        let is_early = |at: u64| Some(at) <= planned_at || time.review_day_of(at) < time.today();
 
-        let mut early = Self::default();
+        let mut early = self.filter_table(KNOWN_AT_SIGHT.name);
         for (card, record) in self.records_under(CARDS.name, "") {
             let Some(history) = CARDS.read(record) else { continue };
             if history.value.latest_time().is_none_or(is_early) {
@@ -418,6 +431,8 @@ mod tests {
             stands_alone: false,
             is_review: priority == Final,
             is_late: false,
+            due_on: None,
+            is_left_out: false,
             done_on: None,
         }
     }
@@ -448,6 +463,14 @@ mod tests {
         tasks[7].is_review = true;
         assert_eq!(days(&goal(Some(4)), &tasks, 0), "001122-3-");
         assert_eq!(days(&goal(Some(4)), &tasks, 3), "-------3-");
+    }
+
+    #[test]
+    fn a_recurring_task_takes_its_day_or_the_first_one_after_it() {
+        let mut tasks = tasks([Required; 5]);
+        tasks[4] = Schedulable { due_on: Some(1), ..task(30, Required) };
+        assert_eq!(days(&goal(None), &tasks, 0), "00221");
+        assert_eq!(days(&goal(None), &tasks, 2), "33442");
     }
 
     #[test]

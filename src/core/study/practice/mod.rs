@@ -12,7 +12,7 @@ mod topics;
 mod upcoming;
 
 pub use check::{Check, CheckAnswer};
-pub use drill::{drill_setup_url, drill_url, question_order};
+pub use drill::{Drilled, drill_setup_url, drill_url};
 pub use flashcards::{
     Candidate, CardStatus, FlashcardQueue, MAX_SESSION_SECS, QUESTION_SECS, QUIZ_SECS, SEED_COUNT,
     TERM_SECS,

@@ -1,8 +1,9 @@
 //! How the reader is doing on each topic, and which cards they have missed. A topic is a chapter.
 //!
 //! Every answer on the site is saved as an answer to a card, whether it was given in a quiz, a
-//! problem, a drill, a flashcard, or a mock interview. Only a card's latest answer counts, so a
-//! right answer clears a miss. Earlier misses only keep a weak topic from passing as undecided.
+//! problem, a drill, a flashcard, or a mock interview. A card counts with the worst answer of
+//! the last day on which it was asked, because repeating it until it's right shows nothing. Earlier
+//! misses only keep a weak topic from passing as undecided.
 //!
 //! The document has only the cards' keys. A [`CardCatalog`] says where each is taught. It's part of the
 //! curriculum, which a plan needs anyway, so that Practice doesn't download the whole deck, which
@@ -11,13 +12,14 @@
 use std::fmt;
 
 use crate::document::CARDS;
+use crate::time::LocalTime;
 use crate::{Answer, Document, Grade, Points};
 use hb_book::{CardCatalog, CatalogCard, CatalogSection};
 
 /// The rule that [`Tally::standing`] applies, for the reader.
 pub const STANDING_RULE: &str = "Once you fall short on two questions, a topic is one to work on \
-    until two-thirds of your answers are right. Your latest answer to each question counts, and \
-    a partial answer gets partial credit.";
+    until two-thirds of your answers are right. A miss counts until you answer that question \
+    correctly on a later day, and a partial answer gets partial credit.";
 
 /// The fewest answers that a verdict can rest on.
 const MIN_ANSWERS: usize = 2;
@@ -31,15 +33,17 @@ const HALF_CREDIT: usize = FULL_CREDIT / 2;
 pub enum Standing {
     /// Less than two-thirds is right, and the reader has fallen short on more than one card.
     WorkOn,
+    /// Less than two-thirds is right, but only because of one card.
+    FellShortOnce,
     /// At least two-thirds is right.
     GoingWell,
-    /// A verdict would rest on a single answer, which is only a hint.
-    TooEarly,
+    /// There is one answer, which is right but only a hint.
+    RightSoFar,
     /// No answers.
     NotTried,
 }
 
-/// The sum of the latest answers to some cards. It displays as `2 of 4 right`, or as `62% right` if
+/// The sum of the answers that count for some cards. It displays as `2 of 4 right`, or as `62% right` if
 /// partial credit leaves a fraction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
@@ -48,7 +52,7 @@ pub struct Tally {
     /// The number of those cards that have ever had an answer that wasn't entirely right. If a
     /// correction lowered it, one right answer would hide a topic that is still weak.
     imperfect: usize,
-    /// The total credit of the latest answers.
+    /// The total credit of the answers that count.
     credit: usize,
 }
 
@@ -57,11 +61,11 @@ pub struct Tally {
 pub struct TopicResult {
     /// The chapter's slug.
     pub chapter: String,
-    /// The latest answers to its cards.
+    /// The answers to its cards.
     pub tally: Tally,
 }
 
-/// A card whose latest answer is a miss.
+/// A card that counts as missed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Miss<'a> {
     /// The card.
@@ -84,10 +88,12 @@ impl Tally {
             Standing::NotTried
         } else if is_mostly_right && self.answers >= MIN_ANSWERS {
             Standing::GoingWell
-        } else if !is_mostly_right && self.imperfect >= MIN_ANSWERS {
+        } else if is_mostly_right {
+            Standing::RightSoFar
+        } else if self.imperfect >= MIN_ANSWERS {
             Standing::WorkOn
         } else {
-            Standing::TooEarly
+            Standing::FellShortOnce
         }
     }
 
@@ -123,11 +129,11 @@ impl Document {
     /// Returns the reader's results on every topic, by standing and then weakest first. Ties are in
     /// book order.
     #[must_use]
-    pub fn topic_results(&self, catalog: &CardCatalog) -> Vec<TopicResult> {
+    pub fn topic_results(&self, catalog: &CardCatalog, time: LocalTime) -> Vec<TopicResult> {
         let mut results: Vec<TopicResult> = Vec::new();
         for CatalogSection { chapter, .. } in &catalog.sections {
             if results.iter().all(|result| result.chapter != *chapter) {
-                let tally = self.topic_tally(catalog, chapter);
+                let tally = self.topic_tally(catalog, chapter, time);
                 results.push(TopicResult { chapter: chapter.clone(), tally });
             }
         }
@@ -136,14 +142,22 @@ impl Document {
         results
     }
 
-    /// Returns the sum of the latest answers to a chapter's cards.
+    /// Returns the slugs of the chapters on which less than two-thirds is right, weakest first.
     #[must_use]
-    pub fn topic_tally(&self, catalog: &CardCatalog, chapter: &str) -> Tally {
+    pub fn weak_topics(&self, catalog: &CardCatalog, time: LocalTime) -> Vec<String> {
+        let results = self.topic_results(catalog, time).into_iter();
+        let weak = results.filter(|result| result.tally.standing() < Standing::GoingWell);
+        weak.map(|result| result.chapter).collect()
+    }
+
+    /// Returns the sum of the answers that count for a chapter's cards.
+    #[must_use]
+    pub fn topic_tally(&self, catalog: &CardCatalog, chapter: &str, time: LocalTime) -> Tally {
         let sections = catalog.sections.iter().filter(|section| section.chapter == chapter);
 
         let mut tally = Tally::default();
         for card in sections.flat_map(|section| &section.cards) {
-            let Some(latest) = self.latest_answer(&card.key) else { continue };
+            let Some(counted) = self.counted_answer(&card.key, time) else { continue };
             let credit_for =
                 |answer: Answer| credit(answer.grade, self.points_of(&card.key, answer));
             let has_fallen_short =
@@ -151,33 +165,47 @@ impl Document {
 
             tally.answers += 1;
             tally.imperfect += usize::from(has_fallen_short);
-            tally.credit += credit_for(latest);
+            tally.credit += credit_for(counted);
         }
         tally
     }
 
-    /// Returns the cards whose latest answer is a miss, in book order.
+    /// Returns the cards that count as missed, in book order.
     #[must_use]
-    pub fn misses<'a>(&self, catalog: &'a CardCatalog) -> Vec<Miss<'a>> {
+    pub fn misses<'a>(&self, catalog: &'a CardCatalog, time: LocalTime) -> Vec<Miss<'a>> {
         let miss = |(section, card): (&'a CatalogSection, &'a CatalogCard)| {
-            let answer = self.latest_answer(&card.key)?;
-            let covered = self.points(&card.key).filter(|points| points.covered > 0);
+            let answer = self.counted_answer(&card.key, time)?;
+            let covered = self.points_of(&card.key, answer).filter(|points| points.covered > 0);
             let miss = Miss { card, section, at: answer.at, covered };
             (answer.grade == Grade::Missed).then_some(miss)
         };
         catalog.cards().filter_map(miss).collect()
     }
 
-    /// Returns whether any card's latest answer is a miss from today.
+    /// Returns whether the reader has missed any card today.
     #[must_use]
-    pub fn has_missed_today(&self, time: crate::time::LocalTime) -> bool {
-        let mut answers = CARDS.iter(self).filter_map(|(_, card)| card.value.given().next_back());
-        answers
-            .any(|answer| answer.grade == Grade::Missed && time.date_of(answer.at) == time.date())
+    pub fn has_missed_today(&self, time: LocalTime) -> bool {
+        let is_today = |answer: &Answer| time.review_day_of(answer.at) == time.today();
+        CARDS.iter(self).any(|(_, card)| {
+            card.value
+                .given()
+                .rev()
+                .take_while(is_today)
+                .any(|answer| answer.grade == Grade::Missed)
+        })
     }
 
-    fn latest_answer(&self, card: &str) -> Option<Answer> {
-        self.given_answers(card).next_back()
+    /// Returns the answer that counts for a card: the worst on the last day that it was answered, or
+    /// the latest of those.
+    pub(super) fn counted_answer(&self, card: &str, time: LocalTime) -> Option<Answer> {
+        let day_of = |answer: &Answer| time.review_day_of(answer.at);
+        let last_day = day_of(&self.given_answers(card).next_back()?);
+
+        let on_last_day =
+            self.given_answers(card).rev().take_while(|answer| day_of(answer) == last_day);
+        on_last_day.min_by_key(|answer| {
+            (answer.grade, credit(answer.grade, self.points_of(card, *answer)))
+        })
     }
 }
 
@@ -186,6 +214,8 @@ mod tests {
     use super::*;
 
     const NOW: u64 = 1_795_000_000_000;
+    const TIME: LocalTime = LocalTime { now: NOW, utc_offset: 0 };
+    const DAY_MS: u64 = 86_400_000;
 
     /// Returns a catalog in which each card's chapter is the first letter of its key.
     fn catalog() -> CardCatalog {
@@ -200,9 +230,10 @@ mod tests {
         CardCatalog { sections: keys.map(section).to_vec() }
     }
 
+    /// Gives each answer on a day of its own.
     fn answered(answers: &[(&str, Grade)]) -> Document {
-        answers.iter().fold(Document::default(), |doc, (card, grade)| {
-            doc.merged(&doc.record_review(card, *grade, NOW))
+        (0..).zip(answers).fold(Document::default(), |doc, (day, (card, grade))| {
+            doc.merged(&doc.record_review(card, *grade, NOW + day * DAY_MS))
         })
     }
 
@@ -220,14 +251,14 @@ mod tests {
             ("e1", Missed),
         ]);
 
-        let results = doc.topic_results(&catalog());
+        let results = doc.topic_results(&catalog(), TIME);
         let standings: Vec<_> =
             results.iter().map(|topic| (topic.chapter.as_str(), topic.tally.standing())).collect();
         let expected = [
             ("c", Standing::WorkOn),
+            ("e", Standing::FellShortOnce),
+            ("b", Standing::FellShortOnce),
             ("a", Standing::GoingWell),
-            ("e", Standing::TooEarly),
-            ("b", Standing::TooEarly),
             ("d", Standing::NotTried),
         ];
         assert_eq!(standings, expected);
@@ -238,9 +269,26 @@ mod tests {
         let catalog = catalog();
         let doc = answered(&[("b1", Grade::Missed), ("b2", Grade::Missed), ("b1", Grade::Known)]);
 
-        assert_eq!(doc.topic_tally(&catalog, "b").to_string(), "1 of 2 right");
-        let urls: Vec<_> = doc.misses(&catalog).iter().map(|miss| miss.section.url()).collect();
+        assert_eq!(doc.topic_tally(&catalog, "b", TIME).to_string(), "1 of 2 right");
+        let urls: Vec<_> =
+            doc.misses(&catalog, TIME).iter().map(|miss| miss.section.url()).collect();
         assert_eq!(urls, ["chapter/b/#b2-section"]);
+    }
+
+    #[test]
+    fn repeating_a_question_until_it_is_right_counts_only_on_a_later_day() {
+        let answer_both = |doc: &Document, grade, now| {
+            doc.merged(&doc.record_review("a1", grade, now))
+                .merged(&doc.record_review("a2", grade, now))
+        };
+        let missed = answer_both(&Document::default(), Grade::Missed, NOW);
+
+        let same_day = answer_both(&missed, Grade::Known, NOW + 60_000);
+        assert_eq!(same_day.weak_topics(&catalog(), TIME), ["a"]);
+        assert_eq!(same_day.misses(&catalog(), TIME).len(), 2);
+
+        let next_day = answer_both(&same_day, Grade::Known, NOW + DAY_MS);
+        assert_eq!(next_day.topic_tally(&catalog(), "a", TIME).standing(), Standing::GoingWell);
     }
 
     #[test]
@@ -248,7 +296,7 @@ mod tests {
         use Grade::{Known, Missed};
         let after_two_misses = |later: &[(&str, Grade)]| {
             let answers = [&[("a1", Missed), ("a2", Missed)], later].concat();
-            answered(&answers).topic_tally(&catalog(), "a").standing()
+            answered(&answers).topic_tally(&catalog(), "a", TIME).standing()
         };
 
         assert_eq!(after_two_misses(&[("a1", Known)]), Standing::WorkOn);
@@ -261,7 +309,7 @@ mod tests {
     #[test]
     fn missing_one_question_twice_is_not_a_verdict() {
         let doc = answered(&[("a1", Grade::Missed), ("a1", Grade::Missed), ("a2", Grade::Known)]);
-        assert_eq!(doc.topic_tally(&catalog(), "a").standing(), Standing::TooEarly);
+        assert_eq!(doc.topic_tally(&catalog(), "a", TIME).standing(), Standing::FellShortOnce);
     }
 
     #[test]
@@ -269,30 +317,30 @@ mod tests {
         let drilled = |grade, covered| {
             let points = Points { covered, total: 5 };
             let doc = Document::default().record_points("a1", grade, points, NOW);
-            doc.topic_tally(&catalog(), "a").to_string()
+            doc.topic_tally(&catalog(), "a", TIME).to_string()
         };
 
         assert_eq!(drilled(Grade::Known, 4), "80% right");
         assert_eq!(drilled(Grade::Missed, 1), "20% right");
         assert_eq!(drilled(Grade::Known, 1), "50% right");
 
-        let partly = answered(&[("a1", Grade::Hard)]).topic_tally(&catalog(), "a");
+        let partly = answered(&[("a1", Grade::Hard)]).topic_tally(&catalog(), "a", TIME);
         assert_eq!(partly.to_string(), "50% right");
     }
 
     #[test]
     fn adding_a_card_to_the_flashcards_makes_it_due_but_is_not_a_miss() {
         let catalog = catalog();
-        let time = crate::time::LocalTime { now: NOW + 5_000, utc_offset: 0 };
+        let time = LocalTime { now: NOW + 5_000, utc_offset: 0 };
         let add = |doc: Document, card| doc.merged(&doc.add_to_flashcards(card, NOW));
 
         let doc = add(add(answered(&[("a1", Grade::Known)]), "a1"), "a2");
         let doc = crate::parse_document(&doc.to_text()).document;
         assert_eq!(doc.cards_due(time), 2);
-        assert_eq!(doc.topic_tally(&catalog, "a").to_string(), "1 of 1 right");
-        assert!(doc.misses(&catalog).is_empty() && !doc.has_missed_today(time));
+        assert_eq!(doc.topic_tally(&catalog, "a", TIME).to_string(), "1 of 1 right");
+        assert!(doc.misses(&catalog, TIME).is_empty() && !doc.has_missed_today(time));
 
         let doc = doc.merged(&doc.record_review("a2", Grade::Missed, NOW));
-        assert_eq!(doc.misses(&catalog).len(), 1);
+        assert_eq!(doc.misses(&catalog, TIME).len(), 1);
     }
 }

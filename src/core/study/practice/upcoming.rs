@@ -30,7 +30,7 @@ impl Upcoming {
         doc: &Document,
         time: LocalTime,
     ) -> Self {
-        let today = time.date();
+        let today = time.today();
         let tasks =
             Plan::new(contents, curriculum, doc, time).into_iter().flat_map(|plan| plan.tasks);
         let plan = tasks.filter(|task| task.day >= today).map(|task| task.to_suggestion(today));

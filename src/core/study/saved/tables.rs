@@ -5,9 +5,10 @@ use std::sync::Arc;
 use super::format_1::UNKNOWN;
 use crate::Document;
 use crate::activity::CHECK_MARKS;
+use crate::cards::KNOWN_AT_SIGHT;
 use crate::document::record::Record;
 use crate::document::table::AnyTable;
-use crate::document::{CARDS, split_key};
+use crate::document::{CARDS, CURRENT, split_key};
 use crate::groups::responses::{MY_ANSWERS, MY_ID, MY_NAME, RESPONSES};
 use crate::groups::saved_plans::{LEADS, PLANS, SHARED};
 use crate::interviews::AttemptId;
@@ -54,7 +55,7 @@ pub(super) const KINDS: &[Kind] = &[
     minor("lab run", &[&LAST_RUNS]),
     major("design", &[&DESIGNS, &SPARE_DESIGNS]),
     minor("finished task", &[&CHECK_MARKS, &LESSONS, &SOLVED, &PASSED_STAGES, &PASSED_CODE]),
-    minor("answer", &[&PREDICTIONS, &SELF_CHECKS]),
+    minor("answer", &[&PREDICTIONS, &SELF_CHECKS, &KNOWN_AT_SIGHT]),
     major("flashcard", &[&CARDS]),
     major("plan setting", &[&GOAL, &PRACTICE_LEVEL, &CALENDAR_DAYS, &CHECK_CARDS, &CHECKED_CARD]),
     minor("swapped design", &[&SWAPS]),
@@ -119,11 +120,23 @@ impl Document {
         summary
     }
 
-    /// Returns whether the reader has done more than browse.
+    /// Returns whether the reader has done more than browse, choose settings, and take one check.
     #[must_use]
     pub fn is_worth_keeping(&self) -> bool {
         let browsing = [POSITIONS.name, SECTIONS.name, LAST_RUNS.name, PREDICTIONS.name];
-        self.keys().any(|key| !browsing.contains(&split_key(key).0))
+        let settings = [
+            GOAL.name,
+            PRACTICE_LEVEL.name,
+            CHECK_CARDS.name,
+            CHECKED_CARD.name,
+            KNOWN_AT_SIGHT.name,
+        ];
+        let checked = CHECK_CARDS.get(self, CURRENT).map_or(&[][..], Vec::as_slice);
+
+        self.keys().map(split_key).any(|(table, id)| {
+            let is_from_check = table == CARDS.name && checked.iter().any(|card| card == id);
+            !browsing.contains(&table) && !settings.contains(&table) && !is_from_check
+        })
     }
 
     /// Returns the records written on or after the review day `day`, in days since the Unix epoch.
@@ -163,6 +176,18 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
+
+    #[test]
+    fn a_first_check_and_a_goal_are_not_yet_worth_a_warning() {
+        let topic =
+            hb_book::CheckTopic { chapter: "a".to_owned(), cards: vec!["quiz/a".to_owned()] };
+        let doc = Document::default().start_check(&[topic], 1);
+        let doc = doc.merged(&doc.answer_check("quiz/a", crate::Grade::Known, 1));
+        let doc = doc.merged(&doc.set_goal("", "staff", 30, 1));
+
+        assert!(!doc.is_worth_keeping());
+        assert!(doc.merged(&doc.finish_lesson("raft", 2)).is_worth_keeping());
+    }
 
     #[test]
     fn every_table_has_its_own_name() {

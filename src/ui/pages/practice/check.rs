@@ -14,14 +14,15 @@ use crate::shared::head::{CHECK_TITLE, FLASHCARDS_TITLE, page_title};
 use crate::shared::library::{Library, LoadState};
 use crate::shared::markup::HtmlBlock;
 use crate::shared::quiz::{self, QuizState};
-use crate::shared::{form, text};
-use hb_book::{CheckQuiz, Contents, Curriculum, Quiz};
+use crate::shared::{form, level, text};
+use hb_book::{CheckQuiz, Contents, Curriculum, Level, Quiz};
 use hb_components::dom::tab::{self, TabState};
 use hb_components::dom::{focus, root_flags, scroll};
 use hb_components::site::navigation::notify_when_ready;
 use hb_components::site::{clock, study_store};
 use hb_route::{ActivityKind, Route};
-use hb_study::practice::{Check, Plan, Standing};
+use hb_sim::capitalize;
+use hb_study::practice::{Check, Plan};
 use hb_study::time::LocalTime;
 use hb_study::{Document, Grade};
 
@@ -133,7 +134,10 @@ fn screens(
 
     let saved = tab::load(SCREEN_KEY).filter(|saved: &Screen| saved.is_current(&check()));
     let screen = TabState::new(SCREEN_KEY, saved.unwrap_or_else(next));
-    Effect::new(move |_| position.set(screen.with(Screen::position)));
+    let asks_level = Memo::new(move |_| level::get().is_none() && check().answers.is_empty());
+    Effect::new(move |_| {
+        position.set(if asks_level.get() { String::new() } else { screen.with(Screen::position) });
+    });
     let advance = Callback::new(move |()| {
         screen.set(next());
         scroll::to_top();
@@ -148,13 +152,50 @@ fn screens(
         study_store::update(|doc, now| doc.answer_check(&card, grade, now));
     });
 
-    let card = move || screen.with(|screen| screen.card.clone());
-    form::fresh_for(card, move |card| {
+    let shown = move || (asks_level.get(), screen.with(|screen| screen.card.clone()));
+    form::fresh_for(shown, move |(asks_level, card)| {
+        if asks_level {
+            return level_question();
+        }
         match quizzes.get_value().iter().find(|quiz| card == Some(quiz.card_key())) {
             Some(quiz) => question(quiz, screen, record, advance),
             None => result(&check(), &curriculum),
         }
     })
+}
+
+/// Asks for the reader's level, which one tap answers.
+fn level_question() -> AnyView {
+    let button = |(level, experience): (Level, &str)| {
+        view! {
+            <button
+                type="button"
+                data-level=level.label()
+                data-press="once"
+                on:click=move |_| level::set(level)
+            >
+                <strong>{capitalize(level.label())}</strong>
+                " "
+                <small>{experience.to_owned()}</small>
+            </button>
+        }
+    };
+    let experience = [
+        "I’m learning the concepts",
+        "I apply them, and justify a design",
+        "I make these decisions for other teams",
+    ];
+    let buttons = Level::ALL.into_iter().zip(experience).map(button).collect_view();
+    Effect::new(|_| focus::move_to_selector(".check-level h2"));
+
+    view! {
+        <section class="check-screen check-level">
+            <h2 tabindex="-1">"Which level are you preparing for?"</h2>
+            <p>"It decides your plan and your drills. You can change it later."</p>
+            {buttons}
+        </section>
+    }
+    .into_any()
 }
 
 /// Renders a question. Its one primary button checks the answer, and then moves on.
@@ -324,43 +365,50 @@ impl FirstStep {
     }
 }
 
-/// Renders the score, the weak topics that the check found, and where to start.
+/// Renders the score, where to start, the topics that had a miss, and those that weren't asked.
 fn result(check: &Check, curriculum: &Curriculum) -> AnyView {
     let library = expect_context::<Library>();
-    let mut weak = topics::rows(&library, curriculum);
-    weak.retain(|row| row.tally.standing() == Standing::WorkOn && check.has_missed(&row.chapter));
+    let rows = topics::rows(&library, curriculum);
+    let is_unasked = |row: &&topics::Row| row.tally.answers == 0;
+    let unasked = Vec::from_iter(rows.iter().filter(is_unasked).map(|row| row.title.clone()));
+    let missed = Vec::from_iter(rows.into_iter().filter(|row| check.has_missed(&row.chapter)));
 
     Effect::new(|_| focus::move_to_selector(".check-result h2"));
 
     let first_step = study_store::with(|doc| {
         FirstStep::new(&library.contents, curriculum, doc, clock::local_time())
     });
-    let (advice, actions) = if let Some(first) = first_step.filter(|_| !weak.is_empty()) {
-        let actions = view! {
-            <a class="button quiet" href=Route::Practice.url()>
-                "See my plan"
-            </a>
+    let praise = missed.is_empty().then_some("No weak topic showed up. ");
+    let advice = first_step.as_ref().map(|first| first.advice.clone());
+    let start = first_step.map(|first| {
+        view! {
             <a class="button primary" href=first.url>
                 "Start"
             </a>
-        };
-        (Some(first.advice), actions.into_any())
-    } else {
-        let actions = view! {
-            <a class="button primary" href=Route::Practice.url()>
-                "See my plan"
-            </a>
-        };
-        let advice = "No weak topic showed up. Designs and problems will test you further.";
-        (weak.is_empty().then(|| advice.to_owned()), actions.into_any())
-    };
+        }
+    });
+
+    let unasked = (!unasked.is_empty()).then(|| {
+        view! {
+            <h3 class="eyebrow">"Not asked"</h3>
+            <p class="note" data-part="unasked">
+                {unasked.join(" · ")}
+            </p>
+        }
+    });
 
     view! {
         <section class="check-screen check-result">
             <h2 tabindex="-1">{format!("{} of {} right", check.right(), check.length())}</h2>
-            <p>{advice}</p>
-            {topics::lists(&weak)}
-            <p class="answer-bar">{actions}</p>
+            <p>{praise} {advice}</p>
+            {topics::lists(&missed)}
+            {unasked}
+            <p class="answer-bar">
+                <a class="button quiet" href=Route::Practice.url()>
+                    "See my plan"
+                </a>
+                {start}
+            </p>
         </section>
     }
     .into_any()

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use hb_components::kit::icon::Icon;
+use hb_components::site::clock;
 use hb_route::Route;
 use hb_study::practice::{Plan, Task};
 use hb_theory::prose;
@@ -59,7 +60,7 @@ fn date(plan: &Plan, set_date: Callback<()>) -> AnyView {
         .into_any();
     };
 
-    let countdown = match day - plan.today {
+    let countdown = match day - clock::local_time().date() {
         0 => "Interview today".to_owned(),
         1 => "Interview tomorrow".to_owned(),
         days => format!("{days} days to go"),

@@ -8,7 +8,7 @@ use crate::shared::level;
 use crate::shared::library::Library;
 use hb_book::{Curriculum, Level};
 use hb_components::kit::fold::Fold;
-use hb_components::site::study_store;
+use hb_components::site::{clock, study_store};
 use hb_route::Route;
 use hb_study::Document;
 use hb_study::practice::{STANDING_RULE, Standing, Tally, TopicResult, drill_url, teach_all};
@@ -21,7 +21,7 @@ pub(super) struct Row {
     pub chapter: String,
     /// The chapter's title.
     pub title: String,
-    /// The latest answers.
+    /// The answers that count.
     pub tally: Tally,
     /// Where to work on it: what teaches its first miss, or else its question drill.
     pub url: String,
@@ -31,8 +31,9 @@ pub(super) struct Row {
 pub(super) fn rows(library: &Library, curriculum: &Curriculum) -> Vec<Row> {
     let catalog = &curriculum.catalog;
     let level = level::get().unwrap_or(Level::ASSUMED);
+    let time = clock::local_time();
     let teachings = study_store::with(|doc| {
-        teach_all(&library.contents, curriculum, doc, &doc.misses(catalog))
+        teach_all(&library.contents, curriculum, doc, &doc.misses(catalog, time), time)
     });
 
     let row = |TopicResult { chapter, tally }| {
@@ -43,7 +44,7 @@ pub(super) fn rows(library: &Library, curriculum: &Curriculum) -> Vec<Row> {
         };
         Some(Row { chapter, title, tally, url })
     };
-    study_store::with(|doc| doc.topic_results(catalog)).into_iter().filter_map(row).collect()
+    study_store::with(|doc| doc.topic_results(catalog, time)).into_iter().filter_map(row).collect()
 }
 
 /// Renders the topics, and the way to check more of them, unless the page offers the check already.
@@ -72,8 +73,8 @@ pub(super) fn view(curriculum: &Arc<Curriculum>, is_check_offered: Signal<bool>)
 /// single answers are all there is to show.
 fn groups(mut rows: Vec<Row>) -> AnyView {
     let standing = |row: &Row| row.tally.standing();
-    let has_verdict = rows.iter().any(|row| standing(row) < Standing::TooEarly);
-    let first_folded = if has_verdict { Standing::TooEarly } else { Standing::NotTried };
+    let has_verdict = rows.iter().any(|row| standing(row) < Standing::RightSoFar);
+    let first_folded = if has_verdict { Standing::RightSoFar } else { Standing::NotTried };
     let folded = rows.split_off(rows.partition_point(|row| standing(row) < first_folded));
 
     let summary = fold_summary(&folded);
@@ -91,12 +92,9 @@ fn fold_summary(folded: &[Row]) -> String {
     let untried = folded.iter().filter(|row| row.tally.standing() == Standing::NotTried).count();
     match (folded.len() - untried, untried) {
         (0, _) => format!("{} not tried", prose::count(untried, "topic")),
-        (hints, 0) => format!("{} with too few answers", prose::count(hints, "topic")),
+        (hints, 0) => format!("{} right so far", prose::count(hints, "topic")),
         (hints, _) => {
-            format!(
-                "{} with too few answers, and {untried} not tried",
-                prose::count(hints, "topic")
-            )
+            format!("{} right so far, and {untried} not tried", prose::count(hints, "topic"))
         }
     }
 }
@@ -106,8 +104,9 @@ pub(super) fn lists(rows: &[Row]) -> AnyView {
     let list = |group: &[Row]| {
         let (name, heading) = match group.first()?.tally.standing() {
             Standing::WorkOn => ("work-on", "Work on these"),
+            Standing::FellShortOnce => ("fell-short", "One question gave you trouble"),
             Standing::GoingWell => ("going-well", "Going well"),
-            Standing::TooEarly => ("too-early", "Too early to tell"),
+            Standing::RightSoFar => ("right-so-far", "Right so far"),
             Standing::NotTried => ("not-tried", "Not tried"),
         };
         let items = group.iter().map(item).collect_view();

@@ -5,11 +5,12 @@
 
 use std::collections::BTreeMap;
 
+use super::advanced::HARD_MOCKS;
 use super::teaching::{Teachings, lesson_task};
 use super::{CORE, Design, SECOND_MS, Task, is_before_today, questions, reading};
 use crate::interviews::{FULL_MINUTES, SHORT_MINUTES, interview_url};
 use crate::practice::Priority::{self, Final, Optional, Required};
-use crate::practice::{Goal, ProblemStatus, Schedulable, Standing, drill_url, selection_url};
+use crate::practice::{Goal, ProblemStatus, Standing, drill_url, selection_url};
 use crate::time::LocalTime;
 use crate::{Answers, Document};
 use hb_book::{
@@ -20,7 +21,7 @@ use hb_route::{Activity, ActivityKind};
 
 /// The problems for mock interviews. They are commonly asked, and the chapter on the method doesn't
 /// give their answers away. The last one that the reader hasn't seen ends the plan.
-const MOCKS: [&str; 6] =
+pub(super) const MOCKS: [&str; 6] =
     ["file-sync", "rate-limiter", "video-streaming", "ride-hailing", "payments", "notifications"];
 
 /// The number of topics with misses whose problems and drill move to the start.
@@ -41,13 +42,13 @@ pub(super) struct Candidate {
     pub task: Task,
     /// The worked design, if it's one or the first part of one.
     pub design: Option<Design>,
-    priority: Priority,
+    pub priority: Priority,
     /// What to do first. Only those that are listed earlier count.
-    needs: Vec<Activity>,
-    /// See [`Schedulable::stands_alone`].
-    stands_alone: bool,
-    /// See [`Schedulable::is_late`].
-    is_late: bool,
+    pub needs: Vec<Activity>,
+    /// See [`crate::practice::Schedulable`] for this and the next two.
+    pub stands_alone: bool,
+    pub is_late: bool,
+    pub due_on: Option<i64>,
 }
 
 impl Candidate {
@@ -59,40 +60,21 @@ impl Candidate {
             needs: Vec::new(),
             stands_alone: false,
             is_late: false,
+            due_on: None,
         }
     }
 }
 
-/// Returns what the schedule needs to know about each candidate.
-pub(super) fn to_schedule(candidates: &[Candidate], time: LocalTime) -> Vec<Schedulable> {
-    let describe = |(index, candidate): (usize, &Candidate)| {
-        let Candidate { task, priority, .. } = candidate;
-        let position = |need: &Activity| {
-            candidates[..index].iter().position(|earlier| earlier.task.activity == *need)
-        };
-
-        Schedulable {
-            minutes: task.minutes,
-            priority: *priority,
-            needs: candidate.needs.iter().filter_map(position).collect(),
-            stands_alone: candidate.stands_alone,
-            is_review: task.missed.is_some()
-                || (*priority == Final && task.activity.kind != ActivityKind::MockInterview),
-            is_late: candidate.is_late,
-            done_on: task.finished_at().map(|at| time.date_of(at / SECOND_MS)),
-        }
-    };
-    candidates.iter().enumerate().map(describe).collect()
-}
-
 /// Lists a plan's candidates.
 pub(super) struct Builder<'a> {
-    contents: &'a Contents,
-    curriculum: &'a Curriculum,
+    pub contents: &'a Contents,
+    pub curriculum: &'a Curriculum,
     doc: &'a Document,
-    time: LocalTime,
-    goal: &'a Goal,
-    level: Level,
+    pub time: LocalTime,
+    pub goal: &'a Goal,
+    pub level: Level,
+    /// The chapters that a check has reached, each with whether the reader passed it.
+    pub checked: Vec<(&'a str, bool)>,
     /// The answers that today was planned with.
     answers: Document,
     /// When each topic that gets more practice was last missed, in milliseconds since the Unix
@@ -123,6 +105,7 @@ impl<'a> Builder<'a> {
             time,
             goal,
             level,
+            checked: doc.checked_topics(&curriculum.check, &answers),
             answers,
             missed_at: BTreeMap::new(),
             designs,
@@ -149,12 +132,36 @@ impl<'a> Builder<'a> {
         problems.sort_by_key(|problem| problem.is_hard && self.level == Level::Mid);
 
         self.add_misses(&teachings);
+        if self.is_advanced() {
+            self.add_advanced(problems, &mocks, first_day);
+        } else {
+            self.add_course(problems, &mocks);
+        }
+
+        if let Some(problem) = final_mock {
+            self.add_mock(problem, Final);
+        }
+        if has_time_to_review {
+            self.add_final_drill();
+        }
+        self.add_cheat_sheets();
+
+        // A lesson that is listed already stays where it is until tomorrow.
+        let late = teachings.late.into_iter().filter(|late| !self.is_listed(&late.task.activity));
+        let late =
+            late.map(|late| Candidate { is_late: true, ..Candidate::new(late.task, Required) });
+        let mut candidates: Vec<_> = late.collect();
+        candidates.append(&mut self.candidates);
+        candidates
+    }
+
+    /// Adds everything between the misses and the end, for a reader who has the topics to learn.
+    fn add_course(&mut self, problems: Vec<&'a WorkedDesignCard>, mocks: &[&'a WorkedDesignCard]) {
         if let Some(first) = problems.first() {
             self.add_opening(first);
         }
         for (index, chapter) in CORE.into_iter().enumerate() {
-            let is_going_well = self.standing(chapter) == Standing::GoingWell;
-            let reading = if is_going_well { Optional } else { Required };
+            let reading = if self.has_shown(chapter) { Optional } else { Required };
             let practice = if index < PRACTICED_TOPICS { reading } else { Optional };
             self.add_topic(chapter, reading, practice);
         }
@@ -183,22 +190,6 @@ impl<'a> Builder<'a> {
         for chapter in self.contents.interview.iter().take(self.level as usize + 1).flatten() {
             self.add_topic(chapter, Optional, Optional);
         }
-
-        if let Some(problem) = final_mock {
-            self.add_mock(problem, Final);
-        }
-        if has_time_to_review {
-            self.add_final_drill();
-        }
-        self.add_cheat_sheets();
-
-        // A lesson that is listed already stays where it is until tomorrow.
-        let late = teachings.late.into_iter().filter(|late| !self.is_listed(&late.task.activity));
-        let late =
-            late.map(|late| Candidate { is_late: true, ..Candidate::new(late.task, Required) });
-        let mut candidates: Vec<_> = late.collect();
-        candidates.append(&mut self.candidates);
-        candidates
     }
 
     /// Adds what teaches the reader's misses, and then more practice on the weakest topics.
@@ -209,23 +200,77 @@ impl<'a> Builder<'a> {
 
         self.add_retry();
 
-        let misses = self.answers.misses(&self.curriculum.catalog);
-        let specific = teachings.planned.iter().filter(|teaching| !teaching.is_summary);
-        for teaching in specific.take(WEAK_TOPICS) {
-            let on_topic = misses.iter().filter(|miss| miss.section.chapter == teaching.chapter);
-            let missed_at = on_topic.map(|miss| miss.at * SECOND_MS).max();
-            self.missed_at.extend(missed_at.map(|at| (teaching.chapter.clone(), at)));
+        let misses = self.answers.misses(&self.curriculum.catalog, self.time);
+        let taught = |chapter: &str| {
+            let mut specific = teachings.planned.iter().filter(|teaching| !teaching.is_summary);
+            specific.find(|teaching| teaching.chapter == chapter)
+        };
 
-            let needs = [teaching.task.activity.clone()];
-            self.add_problems(&teaching.chapter, &needs, Optional);
-            self.add_drill(&teaching.chapter, &needs, Optional);
+        // A topic stays after its lesson, until new answers show that it has recovered.
+        let mut chapters = self.answers.weak_topics(&self.curriculum.catalog, self.time);
+        chapters.retain(|chapter| self.standing(chapter) == Standing::WorkOn);
+        for teaching in teachings.planned.iter().filter(|teaching| !teaching.is_summary) {
+            if !chapters.contains(&teaching.chapter) {
+                chapters.push(teaching.chapter.clone());
+            }
         }
+        chapters.truncate(WEAK_TOPICS);
+
+        for chapter in &chapters {
+            let on_topic = misses.iter().filter(|miss| miss.section.chapter == *chapter);
+            let missed_at = on_topic.map(|miss| miss.at * SECOND_MS).max();
+            self.missed_at.extend(missed_at.map(|at| (chapter.clone(), at)));
+
+            let needs =
+                Vec::from_iter(taught(chapter).map(|teaching| teaching.task.activity.clone()));
+            self.add_problems(chapter, &needs, Optional);
+            self.add_drill(chapter, &needs, Required);
+        }
+        for chapter in &chapters {
+            if self.standing(chapter) == Standing::WorkOn {
+                self.add_reading(chapter, Optional);
+                self.add_retest(chapter);
+            }
+        }
+    }
+
+    /// Drills a topic again today, if the reader has finished everything else on it.
+    fn add_retest(&mut self, chapter: &str) {
+        let tasks = self.candidates.iter().map(|candidate| &candidate.task);
+        let mut on_topic = tasks.filter(|task| task.activity.id == chapter);
+        let Some(drill) = on_topic.clone().find(|task| task.activity.kind == ActivityKind::Drill)
+        else {
+            return;
+        };
+        let Some((_, topic)) = self.topic(chapter) else { return };
+        if !on_topic.all(|task| is_before_today(task.finished_at(), self.time)) {
+            return;
+        }
+
+        let answered_today = |id: &String| {
+            let answer = self.doc.given_answers(&question_key(id)).next_back()?;
+            Some(answer.at * SECOND_MS).filter(|&at| !is_before_today(Some(at), self.time))
+        };
+        let times: Vec<_> = questions(topic, self.level).filter_map(answered_today).collect();
+
+        let retest =
+            Activity { part: Some(self.time.today().to_string()), ..drill.activity.clone() };
+        let task = Task {
+            title: drill.title.clone(),
+            reason: "This is still a topic to work on. New answers can change that.".to_owned(),
+            url: drill.url.clone(),
+            minutes: DRILL_MINUTES,
+            done_at: times.iter().copied().max().filter(|_| times.len() >= DRILL_QUESTIONS),
+            ..Task::new(retest, self.doc)
+        };
+        let due_on = Some(self.time.today());
+        self.add(Candidate { due_on, ..Candidate::new(task, Required) });
     }
 
     /// Asks again about the written exercise that was last missed on an earlier day. The flashcards
     /// do that for every other miss.
     fn add_retry(&mut self) {
-        let mut misses = self.answers.misses(&self.curriculum.catalog);
+        let mut misses = self.answers.misses(&self.curriculum.catalog, self.time);
         misses.retain(|miss| {
             miss.card.key.starts_with(EXERCISE_PREFIX)
                 && is_before_today(Some(miss.at * SECOND_MS), self.time)
@@ -256,7 +301,7 @@ impl<'a> Builder<'a> {
     /// shows what the topics are for.
     fn add_opening(&mut self, problem: &WorkedDesignCard) {
         let [chapter, next_chapter, ..] = CORE;
-        let has_missed = !self.answers.misses(&self.curriculum.catalog).is_empty();
+        let has_missed = !self.answers.misses(&self.curriculum.catalog, self.time).is_empty();
         let has_answered = CORE.iter().any(|chapter| self.standing(chapter) != Standing::NotTried);
 
         if has_answered && !has_missed {
@@ -272,7 +317,7 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds a candidate. If it's already listed, it keeps its place and the higher priority.
-    fn add(&mut self, candidate: Candidate) {
+    pub fn add(&mut self, candidate: Candidate) {
         match self
             .candidates
             .iter_mut()
@@ -298,17 +343,21 @@ impl<'a> Builder<'a> {
     /// Adds a chapter's lesson, its main text with the priority `reading`, and its drill and
     /// problems with the priority `practice`.
     fn add_topic(&mut self, chapter: &str, reading: Priority, practice: Priority) {
-        if self.standing(chapter) != Standing::GoingWell {
+        if !self.has_shown(chapter) {
             self.add_lesson(chapter, Optional);
         }
-        self.add_reading(chapter, reading);
+        let is_begun =
+            self.reading(chapter).iter().any(|part| is_before_today(part.finished_at(), self.time));
+        if !self.has_shown(chapter) || self.level == Level::Mid || is_begun {
+            self.add_reading(chapter, reading);
+        }
 
         let needs = self.reading_parts(chapter);
         self.add_drill(chapter, &needs, practice);
         self.add_problems(chapter, &needs, practice);
     }
 
-    fn add_reading(&mut self, chapter: &str, priority: Priority) {
+    pub fn add_reading(&mut self, chapter: &str, priority: Priority) {
         let mut parts = self.reading(chapter).into_iter();
         let Some(first) = parts.next() else { return };
 
@@ -337,14 +386,16 @@ impl<'a> Builder<'a> {
 
     /// Adds a drill, which is done once the reader has answered that many of the topic's questions
     /// anywhere.
-    fn add_drill(&mut self, chapter: &str, needs: &[Activity], priority: Priority) {
+    pub fn add_drill(&mut self, chapter: &str, needs: &[Activity], priority: Priority) {
         let Some((card, topic)) = self.topic(chapter) else { return };
-        let cards: Vec<_> =
-            questions(topic, self.level).iter().map(|id| question_key(id)).collect();
+        let cards: Vec<_> = questions(topic, self.level).map(|id| question_key(id)).collect();
 
         let task = Task {
             title: card.title.clone(),
-            reason: "Three questions, answered as you would in an interview.".to_owned(),
+            reason: format!(
+                "Three questions, as a {} candidate would get them.",
+                self.level.label()
+            ),
             url: drill_url(chapter, self.level, Some(DRILL_QUESTIONS)),
             minutes: DRILL_MINUTES,
             ..Task::new(Activity::new(ActivityKind::Drill, chapter), self.doc)
@@ -354,7 +405,7 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds a chapter's problems, which are done once the reader has answered enough of them.
-    fn add_problems(&mut self, chapter: &str, needs: &[Activity], priority: Priority) {
+    pub fn add_problems(&mut self, chapter: &str, needs: &[Activity], priority: Priority) {
         let Some((card, topic)) = self.topic(chapter) else { return };
         if topic.problems.len() < PROBLEM_COUNT {
             return;
@@ -376,7 +427,7 @@ impl<'a> Builder<'a> {
 
     /// Adds the worked design in a problem's place. A design that was swapped in takes over the
     /// place's time and needs, so that the rest of the plan stays as it is.
-    fn add_design(&mut self, place: &WorkedDesignCard, priority: Priority) {
+    pub fn add_design(&mut self, place: &WorkedDesignCard, priority: Priority) {
         let problem = self.design_in(place);
         let mut parts = self.design_parts(place).into_iter();
         let Some(first) = parts.next() else { return };
@@ -396,7 +447,7 @@ impl<'a> Builder<'a> {
         self.add_parts(first, parts);
     }
 
-    fn add_challenge(&mut self, problem: &WorkedDesignCard) {
+    pub fn add_challenge(&mut self, problem: &WorkedDesignCard) {
         let Some(id) = &problem.challenge else { return };
         let Some(task) = self.task(Activity::new(ActivityKind::DesignChallenge, id)) else {
             return;
@@ -412,6 +463,10 @@ impl<'a> Builder<'a> {
     }
 
     fn add_mock(&mut self, problem: &WorkedDesignCard, priority: Priority) {
+        self.add(self.mock_candidate(problem, priority));
+    }
+
+    pub fn mock_candidate(&self, problem: &WorkedDesignCard, priority: Priority) -> Candidate {
         let length = if self.goal.minutes < FULL_MINUTES + DEBRIEF_MINUTES {
             SHORT_MINUTES
         } else {
@@ -431,7 +486,12 @@ impl<'a> Builder<'a> {
             minutes,
             ..Task::new(mock(problem), self.doc)
         };
-        self.add(Candidate { needs: self.needs(problem), ..Candidate::new(task, priority) });
+        Candidate { needs: self.needs(problem), ..Candidate::new(task, priority) }
+    }
+
+    /// Returns when the reader finished a problem's mock interview, or checked it off.
+    pub fn mock_done_at(&self, problem: &WorkedDesignCard) -> Option<u64> {
+        self.doc.done_at(&mock(problem), &[])
     }
 
     fn add_final_drill(&mut self) {
@@ -460,18 +520,16 @@ impl<'a> Builder<'a> {
         Activity::new(kind, &self.goal.day.unwrap_or(0).to_string())
     }
 
-    /// Returns the [`MOCKS`] that the reader had neither tried nor read before today, and hasn't
+    /// Returns the problems for mock interviews that the reader had neither tried nor read before today, and hasn't
     /// swapped.
     fn unseen_mocks(&self) -> Vec<&'a WorkedDesignCard> {
         let is_unseen = |problem: &&WorkedDesignCard| {
-            let times = [
-                self.doc.done_at(&mock(problem), &[]),
-                reading::design_begun_at(problem, self.doc),
-            ];
+            let times = [self.mock_done_at(problem), reading::design_begun_at(problem, self.doc)];
             let is_swapped = self.design_in(problem).slug != problem.slug;
             !is_swapped && !times.into_iter().any(|at| is_before_today(at, self.time))
         };
-        MOCKS.into_iter().filter_map(|slug| self.problem(slug)).filter(is_unseen).collect()
+        let slugs = if self.is_advanced() { HARD_MOCKS } else { MOCKS };
+        slugs.into_iter().filter_map(|slug| self.problem(slug)).filter(is_unseen).collect()
     }
 
     /// Returns a problem's chapters and mock interview.
@@ -529,8 +587,20 @@ impl<'a> Builder<'a> {
         })
     }
 
+    /// Returns whether the reader has shown that they know a topic. Above mid-level, passing it in a
+    /// check is enough.
+    fn has_shown(&self, chapter: &str) -> bool {
+        match self.standing(chapter) {
+            Standing::GoingWell => true,
+            Standing::RightSoFar => {
+                self.level > Level::Mid && self.checked.contains(&(chapter, true))
+            }
+            Standing::WorkOn | Standing::FellShortOnce | Standing::NotTried => false,
+        }
+    }
+
     fn standing(&self, chapter: &str) -> Standing {
-        self.answers.topic_tally(&self.curriculum.catalog, chapter).standing()
+        self.answers.topic_tally(&self.curriculum.catalog, chapter, self.time).standing()
     }
 
     fn is_listed(&self, activity: &Activity) -> bool {

@@ -1,9 +1,11 @@
 //! A study plan, which starts with what the reader missed and is built around the worked designs.
 //!
-//! `teaching` turns misses into tasks, `builder` lists the rest, and `Goal::plan_days`
-//! assigns the days.
+//! `teaching` turns misses into tasks, `builder` lists the rest, `advanced` orders them for a reader
+//! who has passed the check, and `days` assigns the days.
 
+mod advanced;
 mod builder;
+mod days;
 mod reading;
 mod task;
 pub(super) mod teaching;
@@ -47,7 +49,8 @@ pub struct Plan {
     pub goal: Goal,
     /// The goal's level.
     pub level: Level,
-    /// The day, in days since the Unix epoch.
+    /// The [review day](LocalTime::today), so that a late session counts as one day here as it does
+    /// for the flashcards.
     pub today: i64,
     /// The tasks, by day.
     pub tasks: Vec<Task>,
@@ -66,14 +69,14 @@ impl Plan {
         doc: &Document,
         time: LocalTime,
     ) -> Option<Self> {
-        let today = time.date();
+        let today = time.today();
         let goal = doc.current_goal(time)?;
         let level = Level::from_label(&goal.level).unwrap_or(Level::ASSUMED);
-        let first_day = doc.goal_set_at().map_or(today, |at| time.date_of(at / SECOND_MS));
+        let first_day = doc.goal_set_at().map_or(today, |at| time.review_day_of(at / SECOND_MS));
 
         let candidates =
             Builder::new(contents, curriculum, doc, time, &goal, level).build(first_day);
-        let days = goal.plan_days(&builder::to_schedule(&candidates, time), first_day, today);
+        let days = days::assign(&candidates, &goal, first_day, time);
 
         let mut plan = Self {
             goal,
@@ -173,12 +176,12 @@ impl Plan {
     }
 }
 
-/// Returns the IDs of a topic's questions at a level.
-fn questions(topic: &Topic, level: Level) -> &[String] {
-    &topic.questions[level as usize]
+/// Iterates over the IDs of a topic's questions up to a level.
+fn questions(topic: &Topic, level: Level) -> impl Iterator<Item = &String> {
+    topic.questions.iter().take(level as usize + 1).flatten()
 }
 
 /// Returns whether a time in milliseconds since the Unix epoch is on an earlier day.
 fn is_before_today(at: Option<u64>, time: LocalTime) -> bool {
-    at.is_some_and(|at| time.date_of(at / SECOND_MS) < time.date())
+    at.is_some_and(|at| time.review_day_of(at / SECOND_MS) < time.today())
 }

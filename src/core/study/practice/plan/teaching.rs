@@ -49,17 +49,17 @@ impl Teachings {
         time: LocalTime,
     ) -> Self {
         let pending = |misses: &[Miss<'_>]| {
-            let mut teachings = teach_all(contents, curriculum, doc, misses);
+            let mut teachings = teach_all(contents, curriculum, doc, misses, time);
             teachings.retain(|teaching| !is_before_today(teaching.task.finished_at(), time));
             teachings
         };
 
-        let earlier_misses = doc.answers_when_planned(time).misses(&curriculum.catalog);
+        let earlier_misses = doc.answers_when_planned(time).misses(&curriculum.catalog, time);
         let mut planned = pending(&earlier_misses);
         take_turns(&mut planned);
         keep_distinct(&mut planned, &[]);
 
-        let mut misses = doc.misses(&curriculum.catalog);
+        let mut misses = doc.misses(&curriculum.catalog, time);
         misses.retain(|miss| !earlier_misses.contains(miss));
         misses.sort_by_key(|miss| Reverse(miss.at));
         let mut late = pending(&misses);
@@ -101,9 +101,10 @@ pub fn teach_all(
     curriculum: &Curriculum,
     doc: &Document,
     misses: &[Miss<'_>],
+    time: LocalTime,
 ) -> Vec<Teaching> {
     let mut teachings: Vec<_> =
-        misses.iter().filter_map(|miss| teach(contents, curriculum, doc, miss)).collect();
+        misses.iter().filter_map(|miss| teach(contents, curriculum, doc, miss, time)).collect();
     teachings.sort_by_key(|teaching| {
         (teaching.is_summary, teaching.task.activity.kind != ActivityKind::Lesson)
     });
@@ -117,6 +118,7 @@ fn teach(
     curriculum: &Curriculum,
     doc: &Document,
     miss: &Miss<'_>,
+    time: LocalTime,
 ) -> Option<Teaching> {
     let anchor = miss.section.anchor.as_str();
     let chapter = contents.chapters.iter().find(|card| card.slug == miss.section.chapter)?;
@@ -154,7 +156,7 @@ fn teach(
         task.excerpt.map(|excerpt| Excerpt { reason: Some(reason_with_topic), ..excerpt });
 
     let missed = MissedPoint { description, at: miss.at * SECOND_MS };
-    let done_at = task.done_at.or_else(|| corrected_at(curriculum, doc, miss));
+    let done_at = task.done_at.or_else(|| corrected_at(curriculum, doc, miss, time));
     Some(Teaching {
         task: Task { reason, missed: Some(missed), done_at, excerpt, ..task },
         chapter: miss.section.chapter.clone(),
@@ -163,9 +165,14 @@ fn teach(
 }
 
 /// Returns when the reader answered a missed card correctly, if its section now has no misses.
-fn corrected_at(curriculum: &Curriculum, doc: &Document, miss: &Miss<'_>) -> Option<u64> {
-    let latest = doc.review_history(&miss.card.key)?.last().filter(|answer| answer.at > miss.at)?;
-    let misses = doc.misses(&curriculum.catalog);
+fn corrected_at(
+    curriculum: &Curriculum,
+    doc: &Document,
+    miss: &Miss<'_>,
+    time: LocalTime,
+) -> Option<u64> {
+    let latest = doc.counted_answer(&miss.card.key, time).filter(|answer| answer.at > miss.at)?;
+    let misses = doc.misses(&curriculum.catalog, time);
     misses.iter().all(|other| other.section != miss.section).then_some(latest.at * SECOND_MS)
 }
 

@@ -1,4 +1,4 @@
-//! The drill: rapid, self-graded interview questions. The grades go to the flashcards.
+//! The drill: rapid, self-graded interview questions. The misses go to the flashcards.
 
 mod question;
 mod record;
@@ -12,14 +12,16 @@ use serde::{Deserialize, Serialize};
 use self::saved::{Opening, SavedDrill};
 use self::session::Session;
 use crate::shared::head::{DRILL_TITLE, page_title};
-use crate::shared::library::Library;
+use crate::shared::library::{Library, LoadState};
 use crate::shared::practice_nav::PracticeNav;
+use crate::shared::question_filter::Filter;
 use crate::shared::{form, level};
-use hb_book::{Level, QuestionCard, QuestionList};
+use hb_book::{Curriculum, Level, QuestionCard, QuestionList};
 use hb_components::dom::tab;
 use hb_components::site::navigation::notify_when_ready;
-use hb_components::site::study_store;
+use hb_components::site::{clock, study_store};
 use hb_route::Route;
+use hb_study::practice::Drilled;
 use hb_study::{Document, Grade};
 
 /// The number of questions in a drill that has no other limit.
@@ -29,24 +31,30 @@ const DURATIONS: [(Option<u16>, &str); 3] =
     [(None, "5 questions"), (Some(10), "10 min"), (Some(25), "25 min")];
 /// The choice that stands for the chapters that the reader has read.
 const READ: &str = "read";
+/// The choice that stands for the list that the reader came from.
+const LISTED: &str = "listed";
 /// The name under which a visit keeps its [`Setup`].
 const SETUP: &str = "drill-setup";
 
-/// The chapters that a drill draws on.
+/// The questions that a drill draws on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Scope {
     AllChapters,
     ReadChapters,
     /// The chapter with this slug.
     Chapter(String),
+    /// What the Questions page lists with this filter, at any level.
+    Listed(Filter),
 }
 
 impl Scope {
-    /// Reads the menu's value, which is a chapter's slug, [`READ`], or empty for all chapters.
-    fn from_choice(choice: &str) -> Self {
+    /// Reads the menu's value, which is a chapter's slug, [`READ`], [`LISTED`] for `listed`, or
+    /// empty for all chapters.
+    fn from_choice(choice: &str, listed: Option<Filter>) -> Self {
         match choice {
             "" => Self::AllChapters,
             READ => Self::ReadChapters,
+            LISTED => listed.map_or(Self::AllChapters, Self::Listed),
             slug => Self::Chapter(slug.to_owned()),
         }
     }
@@ -62,24 +70,36 @@ struct Request {
     minutes: Option<u16>,
 }
 
-impl From<&Setup> for Request {
-    fn from(setup: &Setup) -> Self {
+impl Request {
+    fn new(setup: &Setup, listed: Option<Filter>) -> Self {
         Self {
             level: setup.level,
-            topic: Scope::from_choice(&setup.topic),
+            topic: Scope::from_choice(&setup.topic, listed),
             only_missed: false,
             count: None,
             minutes: setup.minutes,
         }
     }
-}
 
-impl Request {
-    /// Chooses the questions of a new drill.
-    fn start(&self, question_list: &QuestionList, origin: String) -> SavedDrill {
-        let matches =
-            |card: &QuestionCard| study_store::with_untracked(|doc| self.matches(card, doc));
-        let order = session::choose_questions(question_list, matches, self.limit());
+    /// Chooses the questions of a new drill. Without the curriculum, no topic counts as weak.
+    fn start(
+        &self,
+        question_list: &QuestionList,
+        curriculum: Option<&Curriculum>,
+        origin: String,
+    ) -> SavedDrill {
+        let time = clock::local_time_untracked();
+        let mut order = study_store::with_untracked(|doc| {
+            let questions = question_list.questions.iter().enumerate();
+            let matching: Vec<_> = questions.filter(|(_, card)| self.matches(card, doc)).collect();
+            let weak = curriculum.map(|curriculum| doc.weak_topics(&curriculum.catalog, time));
+
+            // The order holds for a day, so that a drill that was given up starts as it did before.
+            let reader = Drilled { level: self.level, weak_topics: &weak.unwrap_or_default(), doc };
+            reader.question_order(&matching, time.today().unsigned_abs())
+        });
+
+        order.truncate(self.limit());
         SavedDrill { origin, order, minutes: self.minutes, ..SavedDrill::default() }
     }
 
@@ -94,6 +114,7 @@ impl Request {
             Scope::AllChapters => true,
             Scope::ReadChapters => doc.is_read(&card.chapter),
             Scope::Chapter(slug) => *slug == card.chapter,
+            Scope::Listed(filter) => return filter.matches(card),
         };
         let was_missed = doc.question_grade(&card.id).is_some_and(|grade| grade != Grade::Known);
         card.suits(self.level) && is_on_topic && (was_missed || !self.only_missed)
@@ -125,12 +146,13 @@ pub fn QuestionDrillPage() -> impl IntoView {
     let setup = RwSignal::new(Setup { level: Level::ASSUMED, ..Setup::default() });
     let shown = RwSignal::new(None::<Shown>);
     let is_asking = RwSignal::new(false);
+    let listed = RwSignal::new(None::<Filter>);
 
     let query = use_query_map();
     let list_version = StoredValue::new(library.contents.questions.clone());
     let origin = move || list_version.get_value() + &query.read_untracked().to_query_string();
 
-    // The URL fills in the form. If it names a level, the drill starts at once.
+    // The URL fills in the form. If it names a level or a list, the drill starts at once.
     let known = library.clone();
     let path = use_location().pathname;
     Effect::new(move |_| {
@@ -142,7 +164,13 @@ pub fn QuestionDrillPage() -> impl IntoView {
         }
 
         let asked_level = query.get_str("level").and_then(Level::from_label);
-        let topic = query.get("chapter").filter(|slug| known.card(slug).is_some());
+        let is_topic = |slug: &str| known.card(slug).is_some();
+        let filter = Filter::from_drill_query(&query, is_topic);
+        let topic = query.get("chapter").filter(|slug| is_topic(slug));
+        let topic = filter.as_ref().map(|_| LISTED.to_owned()).or(topic);
+        let starts = asked_level.is_some() || filter.is_some();
+        listed.set(filter.clone());
+
         let asked = Setup {
             topic: topic.unwrap_or_default(),
             level: asked_level.or(untrack(level::get)).unwrap_or(Level::ASSUMED),
@@ -150,13 +178,13 @@ pub fn QuestionDrillPage() -> impl IntoView {
         };
 
         let saved = SavedDrill::load(&origin());
-        shown.set(match Opening::new(saved.as_ref(), asked_level.is_some(), &tab::visit()) {
+        shown.set(match Opening::new(saved.as_ref(), starts, &tab::visit()) {
             Opening::Form => None,
             Opening::SavedDrill => Some(Shown::Saved),
             Opening::NewDrill => Some(Shown::New(Request {
                 only_missed: query.get_str("only") == Some("missed"),
                 count: query.get_str("count").and_then(|count| count.parse().ok()),
-                ..Request::from(&asked)
+                ..Request::new(&asked, filter)
             })),
         });
         setup.set(tab::load(&tab::visit_key(SETUP)).unwrap_or(asked));
@@ -165,9 +193,14 @@ pub fn QuestionDrillPage() -> impl IntoView {
     let start = move |event: leptos::ev::SubmitEvent| {
         event.prevent_default();
         level::set(setup.read().level);
-        shown.set(Some(Shown::New(Request::from(&*setup.read()))));
+        shown.set(Some(Shown::New(Request::new(&setup.read(), listed.get()))));
     };
-    let fields = setup_fields(&library, setup);
+    let has_list = Memo::new(move |_| listed.read().is_some());
+    let chapters = library.clone();
+    let fields = move || {
+        let has_list = has_list.get();
+        untrack(|| setup_fields(&chapters, setup, has_list))
+    };
 
     let has_results = RwSignal::new(false);
     Effect::new(move |_| {
@@ -175,12 +208,27 @@ pub fn QuestionDrillPage() -> impl IntoView {
         has_results.set(SavedDrill::load(&origin()).is_some_and(|saved| !saved.records.is_empty()));
     });
 
+    // Only a reader who has answered something can have weak topics, which the curriculum places.
+    let source = library.clone();
+    let curriculum = Memo::new(move |_| {
+        let is_new = matches!(*shown.read(), Some(Shown::New(_)));
+        (is_new && study_store::with_untracked(Document::has_answered)).then(|| source.curriculum())
+    });
     let question_list = Memo::new(move |_| shown.read().is_some().then(|| library.question_list()));
     let session = move || {
         let drill = shown.get()?;
-        Some(question_list.get()?.view(|question_list| {
+        let question_list = question_list.get()?;
+        let curriculum = match curriculum.get() {
+            Some(loading @ LoadState::Loading) => return Some(loading.view(|_| ().into_any())),
+            Some(LoadState::Ready(curriculum)) => Some(curriculum),
+            Some(LoadState::Failed(_)) | None => None,
+        };
+
+        Some(question_list.view(|question_list| {
             let drill = match drill {
-                Shown::New(request) => request.start(&question_list, origin()),
+                Shown::New(request) => {
+                    request.start(&question_list, curriculum.as_deref(), origin())
+                }
                 Shown::Saved => SavedDrill::load(&origin()).unwrap_or_default(),
             };
             Session::new(question_list, drill).view(is_asking, move || shown.set(None))
@@ -210,8 +258,8 @@ pub fn QuestionDrillPage() -> impl IntoView {
             {session}
             <div hidden=move || shown.read().is_some()>
                 <p class="lead">
-                    "One question at a time, starting with the core questions. Answer it, and then \
-                     check your answer against the key points."
+                    "One question at a time, at your level, with easier ones on your weak topics. \
+                     Answer it, and then check your answer against the key points."
                 </p>
                 <form class="card setup needs-wasm" autocomplete="off" on:submit=start>
                     {fields}
@@ -235,11 +283,12 @@ pub fn QuestionDrillPage() -> impl IntoView {
 }
 
 /// Renders the form's fields. The visit keeps what the reader chooses in them.
-fn setup_fields(library: &Library, setup: RwSignal<Setup>) -> AnyView {
+fn setup_fields(library: &Library, setup: RwSignal<Setup>, has_list: bool) -> AnyView {
     let mut topics = vec![
         (String::new(), "All chapters".to_owned()),
         (READ.to_owned(), "The chapters I’ve read".to_owned()),
     ];
+    topics.extend(has_list.then(|| (LISTED.to_owned(), "My list from Questions".to_owned())));
     for card in &library.contents.chapters {
         topics.push((card.slug.clone(), card.title.clone()));
     }

@@ -11,18 +11,16 @@ use crate::shared::model_answer::{Assessment, ModelAnswer, key_points_key};
 use hb_book::{QuestionCard, QuestionKind};
 use hb_components::dom::tab::{self, TabState};
 use hb_components::dom::{focus, scroll};
-use hb_route::Route;
 
 /// Returns the key under which the tab keeps an ungraded answer to the question with this ID.
 pub fn draft_key(question: &str) -> String {
     format!("drill-answer/{question}")
 }
 
-/// Renders the drill's current question. `answered` is the number of questions before it, and
-/// `on_answered` gets the reader's assessment and what they wrote.
+/// Renders the drill's current question. `on_answered` gets the reader's assessment and what they
+/// wrote.
 pub fn view(
     card: QuestionCard,
-    answered: usize,
     drill: TabState<SavedDrill>,
     on_answered: Callback<(Assessment, String)>,
 ) -> AnyView {
@@ -92,9 +90,6 @@ pub fn view(
                     on:input=move |event| notes.set(event_target_value(&event))
                 ></textarea>
             </label>
-            <p class="note" hidden=answered == 0>
-                <a href=Route::Flashcards.url()>{format!("{answered} in your flashcards")}</a>
-            </p>
             <p class="answer-bar">
                 <button
                     type="button"

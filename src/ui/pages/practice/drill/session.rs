@@ -15,7 +15,7 @@ use crate::shared::library::{Library, LoadState};
 use crate::shared::model_answer::Assessment;
 use crate::shared::practice_nav::more_practice;
 use crate::shared::{form, grades};
-use hb_book::{QuestionCard, QuestionList, question_key};
+use hb_book::{QuestionList, question_key};
 use hb_components::dom::tab::{self, TabState};
 use hb_components::dom::{address, download, focus, page};
 use hb_components::site::next_activity::NextLink;
@@ -23,7 +23,7 @@ use hb_components::site::{clock, study_store};
 use hb_route::Route;
 use hb_sim::capitalize;
 use hb_study::Points;
-use hb_study::practice::{question_order, teach_all};
+use hb_study::practice::teach_all;
 use hb_study::time::format_duration;
 
 /// A drill and the questions that it refers to.
@@ -204,7 +204,7 @@ impl Session {
             };
             self.change(|drill| drill.answer(record));
         });
-        Some(question::view(card, number, drill, on_answered))
+        Some(question::view(card, drill, on_answered))
     }
 
     /// Renders the score, each answer, and what to study.
@@ -241,7 +241,7 @@ impl Session {
                 {move || reading_links(reading.get())}
                 <p class="muted">
                     "Your "<a href=Route::Flashcards.url()>"flashcards"</a>
-                    " bring each question back, sooner if it gave you trouble."
+                    " bring back the questions that gave you trouble. To add one that you knew, open it above."
                 </p>
                 <NextLink fallback=more_practice() />
                 <p class="row buttons">
@@ -264,23 +264,6 @@ impl Session {
         }
         .into_any()
     }
-}
-
-/// Returns the indices of up to `limit` questions that match, in the order to ask them.
-pub fn choose_questions(
-    question_list: &QuestionList,
-    matches: impl Fn(&QuestionCard) -> bool,
-    limit: usize,
-) -> Vec<usize> {
-    let matching: Vec<_> =
-        question_list.questions.iter().enumerate().filter(|(_, card)| matches(card)).collect();
-
-    // The order holds for a day, so that a drill that was given up starts as it did before.
-    let day = clock::local_time_untracked().today();
-    let mut order =
-        study_store::with_untracked(|doc| question_order(&matching, doc, day.unsigned_abs()));
-    order.truncate(limit);
-    order
 }
 
 /// Downloads the results, and returns a message that says what happened.
@@ -307,9 +290,10 @@ fn track_reading(
     Memo::new(move |_| {
         let LoadState::Ready(curriculum) = library.curriculum() else { return Vec::new() };
         let teachings = study_store::with_untracked(|doc| {
-            let mut misses = doc.misses(&curriculum.catalog);
+            let time = clock::local_time_untracked();
+            let mut misses = doc.misses(&curriculum.catalog, time);
             misses.retain(|miss| cards.contains(&miss.card.key));
-            teach_all(&library.contents, &curriculum, doc, &misses)
+            teach_all(&library.contents, &curriculum, doc, &misses, time)
         });
 
         let mut reading = Vec::new();
@@ -370,9 +354,37 @@ fn record_item(record: &AnswerRecord, question_list: &QuestionList) -> Option<An
                 </summary>
                 {notes}
                 {points}
-                <a href=Route::Question(&card.id).url()>"Read the answer"</a>
+                <p class="row">
+                    <a href=Route::Question(&card.id).url()>"Read the answer"</a>
+                    {flashcard_button(&card.id)}
+                </p>
             </details>
         </li>
     };
     Some(item.into_any())
+}
+
+/// Renders the button that adds a question to the flashcards, or says that it's there.
+fn flashcard_button(question: &str) -> AnyView {
+    let card = StoredValue::new(question_key(question));
+    let is_added =
+        Memo::new(move |_| !study_store::with(|doc| doc.needs_no_review(&card.read_value())));
+    let add = move |_| {
+        if !is_added.get_untracked() {
+            study_store::update(|doc, now| doc.add_to_flashcards(&card.read_value(), now));
+        }
+    };
+
+    view! {
+        <button
+            type="button"
+            class="quiet"
+            data-command="add-card"
+            aria-disabled=move || is_added.get().then_some("true")
+            on:click=add
+        >
+            {move || if is_added.get() { "In your flashcards" } else { "Add to flashcards" }}
+        </button>
+    }
+    .into_any()
 }

@@ -8,10 +8,8 @@ use crate::shared::library::Library;
 use crate::shared::question_filter::{Filter, List};
 use hb_book::Level;
 use hb_components::site::study_store;
-use hb_route::Route;
 use hb_sim::capitalize;
 use hb_study::Grade;
-use hb_study::practice::drill_setup_url;
 use hb_theory::prose;
 
 const ALL_TOPICS: &str = "All topics";
@@ -60,16 +58,14 @@ pub(super) fn toolbar(selection: Selection) -> AnyView {
 
     let set_text =
         move |event| edit.run(Filter { text: event_target_value(&event), ..filter.get() });
-    let drill_url = move || {
-        let topic = filter.read().topic.clone();
-        topic.as_deref().map_or_else(|| Route::Drill.url(), drill_setup_url)
-    };
+    let drill_url = move || filter.read().drill_url();
 
     view! {
         <div class="bank-toolbar needs-wasm">
             <div class="bank-lists segmented" role="radiogroup" aria-label="Kind of question">
-                {list_choice(selection, edit, List::Core, "Core questions")}
+                {list_choice(selection, edit, List::Core, "Core")}
                 {list_choice(selection, edit, List::Scenarios, "Scenarios")}
+                {list_choice(selection, edit, List::Both, "All")}
             </div>
             <label class="field bank-text">
                 <span>"Filter"</span>
@@ -88,7 +84,12 @@ pub(super) fn toolbar(selection: Selection) -> AnyView {
             <p role="status" class="note">
                 {move || progress(selection)}
             </p>
-            <a class="button needs-wasm" data-command="practice" href=drill_url>
+            <a
+                class="button needs-wasm"
+                data-command="practice"
+                href=drill_url
+                hidden=move || selection.matches.read().is_empty()
+            >
                 "Practice in the drill"
             </a>
         </div>
@@ -103,8 +104,8 @@ fn list_choice(
     list: List,
     label: &'static str,
 ) -> impl IntoView {
-    let switched = move || Filter { list, ..filter.get() };
-    let is_selected = move || filter.read().list == list;
+    let switched = move || Filter { list: Some(list), ..filter.get() };
+    let is_selected = move || filter.read().shown_list() == list;
     view! {
         <label>
             <input
@@ -147,7 +148,7 @@ fn level_menu(filter: RwSignal<Filter>, edit: Callback<Filter>) -> AnyView {
 fn progress(selection: Selection) -> String {
     let cards = selection.matches.read();
     if cards.is_empty() {
-        return "No questions match. Try fewer words, or the other list.".to_owned();
+        return "No questions match. Try fewer words, or another list or level.".to_owned();
     }
 
     let known = study_store::with(|doc| {

@@ -126,7 +126,9 @@ fn status(card: &QuestionCard, grade: Option<Grade>) -> String {
     match (grade, card.kind) {
         (Some(Grade::Known), _) => "✓ Known".to_owned(),
         (Some(Grade::Missed | Grade::Hard), _) => "To review".to_owned(),
-        (None, QuestionKind::Specialist) => "Specialist".to_owned(),
+        (None, QuestionKind::Specialist) => {
+            format!("{}, specialist", capitalize(card.level.label()))
+        }
         (None, QuestionKind::Core | QuestionKind::Scenario) => capitalize(card.level.label()),
     }
 }

@@ -26,7 +26,8 @@ pub fn topic_url(chapter: &str) -> String {
 /// Returns the URL of a chapter's scenarios, relative to the site root.
 #[must_use]
 pub fn scenarios_url(chapter: &str) -> String {
-    Filter { list: List::Scenarios, topic: Some(chapter.to_owned()), ..Filter::default() }.url()
+    Filter { list: Some(List::Scenarios), topic: Some(chapter.to_owned()), ..Filter::default() }
+        .url()
 }
 
 /// The page at `/questions/`.
@@ -82,7 +83,12 @@ impl Selection {
     /// Returns a callback that changes the filter, and then the URL.
     fn editor(self) -> Callback<Filter> {
         let write_url = filter_url::writer(move || self.filter.read_untracked().url());
-        Callback::new(move |filter| {
+        Callback::new(move |mut filter: Filter| {
+            // A new filter must not look empty because its matches are in the other list.
+            let is_same_list = filter.list == self.filter.read_untracked().list;
+            if is_same_list && matching(&self.question_list.read_value(), &filter).is_empty() {
+                filter.list = None;
+            }
             self.filter.set(filter);
             write_url.run(());
         })

@@ -1,5 +1,7 @@
 //! Tests the study plan and the mock interviews on the book's own content.
 
+mod levels;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
@@ -153,37 +155,14 @@ fn two_weak_topics_both_start_on_the_first_day_and_are_asked_again_on_the_second
     assert!(second_day.iter().all(|task| !keys(&first_day[..2]).contains(&task.activity.key())));
 }
 
-#[test]
-fn a_reader_who_misses_nothing_starts_with_problems_and_designs_and_keeps_every_topic() {
-    // These dates leave no time for the chapters that a plan treats as optional.
-    for (days, minutes) in [(21, 15), (10, 30), (6, 60)] {
-        let new_reader = goal(days, "senior", minutes);
-        let checked = plan(&take_check(&new_reader, &[]), 0);
-
-        let kinds: Vec<_> = checked.tasks.iter().map(|task| task.activity.kind).collect();
-        assert_eq!(
-            kinds[..2],
-            [ActivityKind::Problems, ActivityKind::WorkedDesign],
-            "{minutes} minutes"
-        );
-
-        let unchecked = plan(&new_reader, 0);
-        for chapter in CORE {
-            let key = format!("read/{chapter}");
-            let has_chapter = |plan: &Plan| !starting_with(plan, &key).is_empty();
-            assert!(has_chapter(&checked) || !has_chapter(&unchecked), "{minutes} minutes: {key}");
-        }
-    }
-}
-
 fn starting_with<'a>(plan: &'a Plan, key: &str) -> Vec<&'a Task> {
     plan.tasks.iter().filter(|task| task.activity.key().starts_with(key)).collect()
 }
 
 /// Returns the task that teaches the reader's only miss.
 fn teaching(doc: &Document) -> Task {
-    let misses = doc.misses(&BOOK.curriculum.catalog);
-    teach_all(&BOOK.contents, &BOOK.curriculum, doc, &misses).remove(0).task
+    let misses = doc.misses(&BOOK.curriculum.catalog, time(0));
+    teach_all(&BOOK.contents, &BOOK.curriculum, doc, &misses, time(0)).remove(0).task
 }
 
 #[test]
@@ -367,7 +346,13 @@ fn everything_that_a_plan_can_assign_fits_in_15_minutes() {
     let catalog = &BOOK.curriculum.catalog;
     for section in &catalog.sections {
         let doc = miss(&goal(7, "staff", 15), &section.cards[0].key);
-        let teachings = teach_all(&BOOK.contents, &BOOK.curriculum, &doc, &doc.misses(catalog));
+        let teachings = teach_all(
+            &BOOK.contents,
+            &BOOK.curriculum,
+            &doc,
+            &doc.misses(catalog, time(0)),
+            time(0),
+        );
         let [teaching] = &teachings[..] else { panic!("nothing teaches {section:?}") };
 
         if teaching.task.minutes > 15 {
@@ -404,8 +389,8 @@ fn todays_tasks_hold_still_while_the_reader_works_and_misses() {
 
         for task in &planned {
             doc = miss(&doc, &terms.next().unwrap().key);
-            for old_miss in
-                take_check(&Document::default(), &["replication"]).misses(&BOOK.curriculum.catalog)
+            for old_miss in take_check(&Document::default(), &["replication"])
+                .misses(&BOOK.curriculum.catalog, time(0))
             {
                 doc = doc.merged(&doc.record_review(&old_miss.card.key, Grade::Known, time(0).now));
             }
@@ -520,7 +505,7 @@ fn a_mock_interview_is_on_a_common_problem_that_the_reader_has_not_read() {
 }
 
 /// A plan as commit 786c721b saved it, on the day before [`START`].
-const OLD_PLAN: &str = include_str!("../progress-plan.json");
+const OLD_PLAN: &str = include_str!("../../progress-plan.json");
 
 #[test]
 fn a_plan_saved_by_an_earlier_version_keeps_its_tasks_swaps_and_calendar_and_still_merges() {
@@ -556,11 +541,11 @@ fn a_plan_saved_by_an_earlier_version_keeps_its_tasks_swaps_and_calendar_and_sti
 #[test]
 fn answers_and_an_interview_saved_by_an_earlier_version_count_once() {
     let old = parse_document(OLD_PLAN).document;
-    let misses = old.misses(&BOOK.curriculum.catalog);
+    let misses = old.misses(&BOOK.curriculum.catalog, time(0));
     let missed: Vec<_> = misses.iter().map(|miss| miss.card.key.as_str()).collect();
     assert_eq!(missed, ["design/news-feed/level-1"]);
     assert_eq!(
-        old.topic_tally(&BOOK.curriculum.catalog, "replication").to_string(),
+        old.topic_tally(&BOOK.curriculum.catalog, "replication", time(0)).to_string(),
         "1 of 1 right"
     );
     let attempt = old.latest_attempt("news-feed").unwrap();
