@@ -27,6 +27,7 @@ mod learning_pages;
 mod lessons;
 mod logical_clocks;
 mod mangled_links;
+mod mock_interviews;
 mod model_checking;
 mod outcomes;
 mod own_content;

@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{ActivityCard, CardCatalog, Chapter, Estimate, FollowUp, Heading, Markup};
+use crate::{ActivityCard, CardCatalog, Chapter, Estimate, FollowUp, Heading, Level, Markup};
 
 /// The slug of the chapter that teaches how to approach a design interview.
 pub const METHOD_CHAPTER: &str = "design-interviews";
@@ -189,10 +189,40 @@ pub struct Interview {
 }
 
 impl Interview {
-    /// Iterates over the questions that can follow the design, in the order that they are asked.
-    /// The design questions are first, because they raise most of the rubric's points.
+    /// Iterates over the questions that can follow the design, most important first. The design
+    /// questions are first, because they raise most of the rubric's points.
     pub fn questions(&self) -> impl Iterator<Item = &ScriptQuestion> {
         self.design_questions.iter().chain(&self.follow_ups)
+    }
+
+    /// Returns the questions in the order that an interview at `level` asks them: the
+    /// [opening question](Self::opening_question), then those that raise a point of its rubric, and
+    /// then the rest.
+    pub fn question_order(&self, level: Level) -> Vec<&ScriptQuestion> {
+        let opening = self.opening_question(level);
+        let raises_a_point = |question: &ScriptQuestion| {
+            let mut points = self.rubric(level).flatten();
+            points.any(|point| point.raised_by.as_ref() == Some(&question.id))
+        };
+
+        let mut questions: Vec<_> = self.questions().collect();
+        questions.sort_by_key(|&question| (Some(question) != opening, !raises_a_point(question)));
+        questions
+    }
+
+    /// Returns the most important question after which a point of every level up to `level` has
+    /// come up. It's the only question that is certain to be asked, so the build requires one.
+    pub fn opening_question(&self, level: Level) -> Option<&ScriptQuestion> {
+        self.questions().find(|&question| {
+            let asked = std::slice::from_ref(question);
+            self.rubric(level).all(|points| points.iter().any(|point| point.is_raised(asked)))
+        })
+    }
+
+    /// Iterates over the points of each level, from mid-level up to `level`.
+    pub fn rubric(&self, level: Level) -> impl Iterator<Item = &Vec<RubricPoint>> {
+        let levels = Level::ALL.into_iter().zip(&self.levels);
+        levels.filter(move |(each, _)| *each <= level).map(|(_, points)| points)
     }
 
     /// Returns the questions with these IDs, which are separated by spaces, in that order.
@@ -231,6 +261,17 @@ impl RubricPoint {
     /// Returns the key that is saved in the reader's progress when they check it off.
     pub fn mark(&self) -> String {
         format!("level-{}", self.id)
+    }
+
+    /// Returns whether it comes up in an interview with these questions. Every interview has the
+    /// changed requirement, and covers the worked design up to its deep dives.
+    pub fn is_raised(&self, asked: &[ScriptQuestion]) -> bool {
+        if let Some(id) = &self.raised_by {
+            return id == Self::CHANGE || asked.iter().any(|question| question.id == *id);
+        }
+
+        let later_sections = ["deep-dive-", "in-practice", "follow-ups"];
+        !later_sections.iter().any(|prefix| self.section.id.starts_with(prefix))
     }
 }
 

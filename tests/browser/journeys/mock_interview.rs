@@ -359,3 +359,72 @@ fn the_partner_s_link_has_the_whole_script() {
         session.find(".mock-rubric input:checked").await;
     });
 }
+
+#[test]
+fn partners_share_a_level_and_questions_and_the_interviewer_gets_a_result() {
+    const SCRIPT: &str = "/interview/?problem=ticket-sale&minutes=20&level=staff&view=script";
+
+    browser().run_test(|session| async move {
+        let expect_no_facts = async || {
+            let has_fact = "/60,000|million fans show up|how I get there|too high/
+                .test(document.querySelector('.mock').textContent)";
+            session.expect("no fact is given away", &format!("!{has_fact}")).await;
+        };
+
+        // An interview that the candidate began alone doesn't take the place of this one.
+        start(&session).await;
+        session.open(SCRIPT).await;
+        session.find(".mock-follow-up").await;
+        let questions = "[...document.querySelectorAll('.mock-follow-up .interviewer')]
+            .map(question => question.textContent)";
+        let questions = session.eval_strings(questions).await;
+        assert!(questions[0].starts_with("The sale opens"), "{questions:?}");
+
+        session.click(".mock-script a[href$='view=candidate']").await;
+        session.wait_for_text(".mock-candidate", "A staff candidate · 20 minutes").await;
+        session.find("[data-command=continue][hidden]").await;
+        session.click("[data-command=begin]").await;
+        session.wait_for_text(".mock .field", "Ask your partner").await;
+        session.set(".mock textarea", "Seats are held").await;
+        session.back().await;
+        session.click("[data-command=continue]:not([hidden])").await;
+        wait_for_answer(&session, "Seats are held").await;
+        session.reload().await;
+        session.wait_for_text(".mock .field", "Ask your partner").await;
+        session
+            .expect("only the partner answers", "!document.querySelector('[data-command=ask]')")
+            .await;
+
+        next(&session, "Requirements").await;
+        session.wait_for_text(".mock-notes", "Seats are held").await;
+        next(&session, "Estimates").await;
+        session.set("#estimate-0 select", units(Measure::Rate)[0].id).await;
+        session.set("#estimate-0 input", "900000000").await;
+        session.click("#estimate-0 button").await;
+        session.wait_for_text("#estimate-0 [role=status]", "Tell your partner").await;
+        for phase in ["API and data", "Design", "A new requirement", "Follow-ups"] {
+            expect_no_facts().await;
+            next(&session, phase).await;
+        }
+        session.wait_for_text(".mock .interviewer", &questions[0]).await;
+        session.click("[data-command=next-phase]").await;
+        session.wait_for_text(".mock .interviewer", &questions[1]).await;
+        expect_no_facts().await;
+        session.click("[data-command=finish]").await;
+        session.wait_for_text(".mock-debrief .mock-facts", "Staff").await;
+        session.wait_for_text(".mock-notes", "too high").await;
+
+        session.open(SCRIPT).await;
+        session.click(".mock-rubric input").await;
+        session.wait_for_text(".mock-verdict", "Not at mid-level yet").await;
+        let check_the_rest = "document.querySelectorAll('.mock-rubric input:not(:checked)')
+            .forEach(box => box.click())";
+        session.execute(check_the_rest).await;
+        session.wait_for_text(".mock-verdict", "A staff answer").await;
+        wait_until_stored(&session, "level-2-2").await;
+
+        session.open_window().await;
+        session.open(SCRIPT).await;
+        session.wait_for_text(".mock-verdict", "A staff answer").await;
+    });
+}

@@ -23,7 +23,7 @@ diagram = "counter.toml"
 prompt = "Count *likes*."
 mid = [{ id = "counts", point = "Counts.", see = "complete-design" }]
 senior = [{ id = "shards", point = "Shards.", see = "estimates" }]
-staff = [{ id = "prices", point = "Prices.", see = "follow-ups" }]
+staff = [{ id = "prices", point = "Prices.", see = "follow-ups", raised_by = "e" }]
 design_question = [
   { id = "x", ask = "X?", answer = "x" },
   { id = "y", ask = "Y?", answer = "y" },
@@ -110,10 +110,26 @@ fn links_to_a_worked_design_are_checked() {
 #[test]
 fn a_rubric_point_is_raised_by_a_known_question() {
     check_edits(
-        &[(PATH, "point = \"Prices.\"", "point = \"Prices.\", raised_by = \"‸chang\"")],
+        &[(PATH, "raised_by = \"e\"", "raised_by = \"‸chang\"")],
         "unknown question `chang`",
         "did you mean `change`?",
     );
+}
+
+#[test]
+fn one_question_must_be_enough_to_reach_each_level() {
+    let at_staff = (PATH, "staff = [{", "staff = [‸{");
+    let only_a_bonus = (PATH, ", raised_by = \"e\"", "");
+    let needs_two = (PATH, "point = \"Shards.\"", "point = \"Shards.\", raised_by = \"x\"");
+
+    for edit in [only_a_bonus, needs_two] {
+        check_edits(
+            &[at_staff, edit],
+            "a mock interview with one question can't reach the `staff` level",
+            "use `raised_by`, so that a point of this level and of each lower one has come up \
+             after one question",
+        );
+    }
 }
 
 #[test]

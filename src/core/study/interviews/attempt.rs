@@ -106,6 +106,8 @@ pub enum Flag {
     Finished,
     /// The reader has checked off their points, and hasn't changed them since.
     Graded,
+    /// A partner is the interviewer, so the page reveals no facts and judges no estimates.
+    Partner,
 }
 
 impl Flag {
@@ -115,6 +117,7 @@ impl Flag {
             Self::Answered => "answered",
             Self::Finished => "finished",
             Self::Graded => "graded",
+            Self::Partner => "partner",
         }
     }
 }
@@ -159,9 +162,21 @@ impl Document {
     /// was set back.
     #[must_use]
     pub fn start_interview(&self, problem: &str, level: &str, minutes: u16, now: u64) -> Self {
-        let after_latest = self.latest_attempt(problem).map_or(0, |last| last.id.started_at + 1);
-        let id = AttemptId { problem: problem.to_owned(), started_at: now.max(after_latest) };
+        let id = self.next_attempt_id(problem, now);
         ATTEMPTS.set(self, &id.to_string(), &Settings { level: level.to_owned(), minutes }, now)
+    }
+
+    /// Like [`start_interview`](Self::start_interview), but a partner is the interviewer.
+    #[must_use]
+    pub fn start_with_partner(&self, problem: &str, level: &str, minutes: u16, now: u64) -> Self {
+        let attempt = self.attempt(&self.next_attempt_id(problem, now));
+        let started = self.start_interview(problem, level, minutes, now);
+        started.merged(&attempt.set_flag(Flag::Partner, true, now))
+    }
+
+    fn next_attempt_id(&self, problem: &str, now: u64) -> AttemptId {
+        let after_latest = self.latest_attempt(problem).map_or(0, |last| last.id.started_at + 1);
+        AttemptId { problem: problem.to_owned(), started_at: now.max(after_latest) }
     }
 
     /// Returns the interview with this ID. If there is none, its fields are blank.
@@ -313,6 +328,15 @@ pub(super) mod tests {
         assert_eq!(notes, ["", "old"]);
         assert!(!latest(&doc).is(Flag::Finished));
         assert_eq!(doc.interview_finished_at("chat"), Some(9_000));
+    }
+
+    #[test]
+    fn only_the_attempt_that_began_with_a_partner_has_one() {
+        let doc = started().merged(&started().start_with_partner("chat", "staff", 20, 500));
+        let doc = doc.merged(&doc.start_interview("chat", "staff", 20, 500));
+
+        let flags = Vec::from_iter(doc.attempts("chat").iter().map(|each| each.is(Flag::Partner)));
+        assert_eq!(flags, [false, true, false]);
     }
 
     #[test]

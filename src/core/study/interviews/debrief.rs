@@ -2,8 +2,7 @@
 
 use crate::{Grade, Points};
 
-use super::was_raised;
-use hb_book::{Assessed, Estimate, Heading, Interview, Markup, RubricPoint, ScriptQuestion};
+use hb_book::{Assessed, Estimate, Heading, Interview, Level, Markup, RubricPoint, ScriptQuestion};
 
 /// The number of things that a debrief says to fix first.
 const FIX_COUNT: usize = 3;
@@ -50,6 +49,25 @@ impl Debrief<'_> {
     /// most of each lower level's.
     pub fn level_reached(&self) -> Option<usize> {
         self.levels().into_iter().take_while(|points| is_most(*points)).count().checked_sub(1)
+    }
+
+    /// Returns the headline of the result: the level reached, and each level of which no point
+    /// came up.
+    pub fn verdict(&self) -> String {
+        let reached = match self.level_reached().and_then(|index| Level::ALL.get(index)) {
+            None => "Not at mid-level yet",
+            Some(Level::Mid) => "A mid-level answer",
+            Some(Level::Senior) => "A senior answer",
+            Some(Level::Staff) => "A staff answer",
+        };
+
+        let levels = Level::ALL.into_iter().zip(self.levels());
+        let unassessed = levels.filter(|(_, points)| points.total == 0);
+        let names: Vec<_> = unassessed.map(|(level, _)| level.label()).collect();
+        if names.is_empty() {
+            return reached.to_owned();
+        }
+        format!("{reached}, with {} not assessed", names.join(" and "))
     }
 
     /// Returns how many of the interviewer's questions the reader answered with the main idea.
@@ -139,7 +157,7 @@ impl Debrief<'_> {
     }
 
     fn is_missed(&self, point: &RubricPoint) -> bool {
-        was_raised(point, self.asked) && !self.is_checked(&point.mark())
+        point.is_raised(self.asked) && !self.is_checked(&point.mark())
     }
 }
 
@@ -230,6 +248,23 @@ mod tests {
                 expected,
                 "{checked}"
             );
+        }
+    }
+
+    #[test]
+    fn a_level_that_did_not_come_up_is_not_assessed() {
+        let script = crate::interviews::interviewer::tests::script();
+        let checked = ["level-api", "level-sizes"].map(str::to_owned);
+
+        for (question, level_count, expected) in [
+            ("race", 2, "A senior answer"),
+            ("race", 3, "A senior answer, with staff not assessed"),
+            ("cost", 3, "A senior answer"),
+        ] {
+            let asked = &script.questions_by_id(&[question]);
+            let debrief =
+                Debrief { script: &script, level_count, asked, checked: &checked, estimates: &[] };
+            assert_eq!(debrief.verdict(), expected);
         }
     }
 

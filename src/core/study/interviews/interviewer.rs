@@ -1,53 +1,71 @@
-//! Which questions a mock interviewer asks after the design, and which rubric points they raise.
+//! Which question a mock interviewer asks next, after the design.
 
 use std::time::Duration;
 
-use hb_book::{Interview, RubricPoint, ScriptQuestion};
+use hb_book::{Interview, Level, ScriptQuestion};
 
 /// The least time that a candidate needs for an answer.
 const ANSWER_TIME: Duration = Duration::from_secs(60);
 
-/// Returns the question to ask next, if there is one and time to answer it. The first is asked
-/// even if the time is up.
+/// Returns the question to ask next at `level`, if there is one and time to answer it. The first is
+/// asked even if the time is up. `time_left` is `None` if a partner decides when to stop.
 pub fn next_question<'a>(
     script: &'a Interview,
+    level: Level,
     asked: &[ScriptQuestion],
-    time_left: Duration,
+    time_left: Option<Duration>,
 ) -> Option<&'a ScriptQuestion> {
-    let has_time = asked.is_empty() || time_left >= ANSWER_TIME;
-    script.questions().find(|question| !asked.contains(question)).filter(|_| has_time)
-}
-
-/// Returns whether a point came up in an interview with these questions. Every interview has the
-/// changed requirement, and covers the worked design up to its deep dives.
-pub fn was_raised(point: &RubricPoint, asked: &[ScriptQuestion]) -> bool {
-    if let Some(id) = &point.raised_by {
-        return id == RubricPoint::CHANGE || asked.iter().any(|question| question.id == *id);
-    }
-
-    let later_sections = ["deep-dive-", "in-practice", "follow-ups"];
-    !later_sections.iter().any(|prefix| point.section.id.starts_with(prefix))
+    let has_time = asked.is_empty() || time_left.is_none_or(|left| left >= ANSWER_TIME);
+    let mut questions = script.question_order(level).into_iter();
+    questions.find(|question| !asked.contains(question)).filter(|_| has_time)
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use super::*;
-    use hb_book::{FollowUp, Heading, Markup};
+    use hb_book::{FollowUp, Heading, Markup, RubricPoint};
 
     fn question(id: &str) -> ScriptQuestion {
         let exchange = FollowUp { prompt: Markup(None), answer: Markup(None) };
         ScriptQuestion { id: id.to_owned(), exchange }
     }
 
-    fn script() -> Interview {
+    fn point(id: &str, section: &str, raised_by: Option<&str>) -> RubricPoint {
+        RubricPoint {
+            id: id.to_owned(),
+            text: Markup(None),
+            section: Heading::section(section.to_owned(), String::new()),
+            raised_by: raised_by.map(str::to_owned),
+        }
+    }
+
+    /// Returns a script whose only staff point comes up with its last question.
+    pub fn script() -> Interview {
         Interview {
             prompt: Markup(None),
             clarifications: Vec::new(),
             estimates: Vec::new(),
-            levels: Default::default(),
+            levels: [
+                vec![point("api", "api", None)],
+                vec![point("sizes", "estimates", None), point("replays", "api", Some("crash"))],
+                vec![point("prices", "follow-ups", Some("cost"))],
+            ],
             design_questions: vec![question("race"), question("crash")],
             follow_ups: vec![question("cost")],
             change: question("change").exchange,
+        }
+    }
+
+    #[test]
+    fn the_level_decides_the_order() {
+        let script = script();
+        for (level, expected) in [
+            (Level::Mid, ["race", "crash", "cost"]),
+            (Level::Senior, ["race", "crash", "cost"]),
+            (Level::Staff, ["cost", "crash", "race"]),
+        ] {
+            let order = script.question_order(level);
+            assert_eq!(Vec::from_iter(order.iter().map(|question| &question.id)), expected);
         }
     }
 
@@ -63,7 +81,8 @@ mod tests {
             ("race crash cost", 600, None),
         ] {
             let questions = script.questions_by_id(&Vec::from_iter(asked.split_whitespace()));
-            let next = next_question(&script, &questions, Duration::from_secs(seconds));
+            let time_left = Some(Duration::from_secs(seconds));
+            let next = next_question(&script, Level::Mid, &questions, time_left);
             assert_eq!(next.map(|next| next.id.as_str()), expected, "{asked}");
         }
     }
@@ -77,13 +96,8 @@ mod tests {
             ("deep-dive-holds", Some("crash"), false),
             ("follow-ups", Some("change"), true),
         ] {
-            let point = RubricPoint {
-                id: "point".to_owned(),
-                text: Markup(None),
-                section: Heading::section(section.to_owned(), String::new()),
-                raised_by: raised_by.map(str::to_owned),
-            };
-            assert_eq!(was_raised(&point, &[question("race")]), expected, "{point:?}");
+            let point = point("point", section, raised_by);
+            assert_eq!(point.is_raised(&[question("race")]), expected, "{point:?}");
         }
     }
 }

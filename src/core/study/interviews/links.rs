@@ -34,3 +34,9 @@ pub fn setup_url(problem: &str, minutes: u16) -> String {
 pub fn partner_url(problem: &str, minutes: u16, level: Level) -> String {
     format!("{}&level={}&view=script", interview_url(problem, minutes), level.label())
 }
+
+/// Returns the URL that offers the candidate's side of the interview at [`partner_url`].
+#[must_use]
+pub fn candidate_url(problem: &str, minutes: u16, level: Level) -> String {
+    format!("{}&level={}&view=candidate", interview_url(problem, minutes), level.label())
+}

@@ -16,6 +16,7 @@ use crate::interviews::attempt::{ATTEMPTS, BUILT_DESIGNS, FLAGS, LISTS, NOTES, P
 use crate::interviews::clock::{ABSENCES, CLOCKS};
 use crate::interviews::drawing::DRAWINGS;
 use crate::interviews::grades::RECORDED;
+use crate::interviews::scorecard::SCORECARDS;
 use crate::practice::check::{CHECK_CARDS, CHECKED_CARD};
 use crate::practice::goal::{CALENDAR_DAYS, GOAL, PRACTICE_LEVEL, SWAPS};
 use crate::practice::problems::WRITTEN_ANSWERS;
@@ -63,6 +64,7 @@ pub(super) const KINDS: &[Kind] = &[
     major("study group note", &[&MY_ID, &MY_NAME, &MY_ANSWERS, &LEADS, &SHARED]),
     minor("study group response", &[&RESPONSES]),
     major("mock interview note", ATTEMPT_TABLES),
+    minor("interviewer’s scorecard", &[&SCORECARDS]),
     major("drawing", &[&DRAWINGS]),
     major("program", &[&CODE]),
     major("written answer", &[&WRITTEN_ANSWERS]),

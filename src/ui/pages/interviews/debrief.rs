@@ -14,7 +14,7 @@ use hb_book::{Assessed, FollowUp, Markup, ScriptQuestion};
 use hb_components::dom::{focus, scroll};
 use hb_route::Route;
 use hb_sim::capitalize;
-use hb_study::interviews::{Debrief, Flag, List, Note, outline_drawing, was_raised};
+use hb_study::interviews::{Debrief, Flag, List, Note, outline_drawing};
 use hb_study::time::format_duration;
 
 /// A question from the interviewer that the reader answered in writing.
@@ -163,7 +163,7 @@ fn feedback_request(mock: Mock) -> FeedbackRequest {
 
     let asked = follow_ups::asked(mock);
     let points = mock.rubric().into_iter().flat_map(|(_, points)| points);
-    let expected = points.filter(|point| was_raised(point, &asked));
+    let expected = points.filter(|point| point.is_raised(&asked));
     let mut rubric: Vec<_> = expected.map(|point| markup_text(&point.text)).collect();
     for Exchange { field, script, .. } in exchanges(mock) {
         let prompt = markup_text(&script.prompt);

@@ -7,7 +7,7 @@ use super::{Mock, inline};
 use crate::shared::form;
 use hb_book::{Estimate, Markup};
 use hb_components::dom::{focus, scroll};
-use hb_study::interviews::{EstimateError, List, Note, Verdict, judge_estimate, units};
+use hb_study::interviews::{EstimateError, Flag, List, Note, Verdict, judge_estimate, units};
 
 /// The longest amount that can be typed, in characters.
 const MAX_AMOUNT_LEN: usize = 30;
@@ -28,13 +28,20 @@ fn judge(mock: Mock, estimate: &Estimate) -> Result<Verdict, EstimateError> {
     judge_estimate(estimate, &amount(mock, estimate), &unit(mock, estimate))
 }
 
+/// Returns what the reader is told about an estimate. While a partner interviews them, that is no
+/// verdict, because a challenge gives away the working and its facts.
+fn shown_verdict(mock: Mock, estimate: &Estimate) -> Result<Option<Verdict>, EstimateError> {
+    let is_held_back = mock.is(Flag::Partner) && !mock.is(Flag::Finished);
+    judge(mock, estimate).map(|verdict| (!is_held_back).then_some(verdict))
+}
+
 fn is_submitted(mock: Mock, estimate: &Estimate) -> bool {
     mock.has(List::Submitted, &estimate.id)
 }
 
 fn submit(mock: Mock, estimate: &Estimate) {
     mock.toggle(List::Submitted, &estimate.id, true);
-    if matches!(judge(mock, estimate), Ok(Verdict::TooHigh | Verdict::TooLow)) {
+    if matches!(shown_verdict(mock, estimate), Ok(Some(Verdict::TooHigh | Verdict::TooLow))) {
         mock.toggle(List::Challenged, &estimate.id, true);
     }
 }
@@ -48,7 +55,10 @@ pub fn submit_remaining(mock: Mock) -> bool {
     let pending: Vec<_> = all(mock).into_iter().filter(is_pending).collect();
     pending.iter().for_each(|estimate| submit(mock, estimate));
 
-    let questioned = pending.iter().find(|estimate| judge(mock, estimate) != Ok(Verdict::Sensible));
+    let is_accepted = |estimate: &Estimate| {
+        matches!(shown_verdict(mock, estimate), Ok(None | Some(Verdict::Sensible)))
+    };
+    let questioned = pending.iter().find(|estimate| !is_accepted(estimate));
     if let Some(Estimate { id, .. }) = questioned {
         scroll::to_id(&format!("estimate-{id}"));
         focus::move_to_selector(&format!("#estimate-{id} input"));
@@ -90,7 +100,7 @@ fn one_form(mock: Mock, estimate: Estimate) -> AnyView {
 
     let outcome = Memo::new(move |_| {
         let estimate = estimate.read_value();
-        is_submitted(mock, &estimate).then(|| judge(mock, &estimate))
+        is_submitted(mock, &estimate).then(|| shown_verdict(mock, &estimate))
     });
     let reply = move || outcome.get().map(|outcome| response(&estimate.read_value(), outcome));
 
@@ -120,7 +130,7 @@ fn one_form(mock: Mock, estimate: Estimate) -> AnyView {
 }
 
 /// Renders what the interviewer says about a submitted estimate.
-fn response(estimate: &Estimate, outcome: Result<Verdict, EstimateError>) -> AnyView {
+fn response(estimate: &Estimate, outcome: Result<Option<Verdict>, EstimateError>) -> AnyView {
     let challenge = |direction: &'static str| {
         view! {
             <p class="interviewer is-challenge">
@@ -133,11 +143,12 @@ fn response(estimate: &Estimate, outcome: Result<Verdict, EstimateError>) -> Any
     };
 
     match outcome {
-        Ok(Verdict::Sensible) => {
+        Ok(None) => view! { <p class="muted">"Saved. Tell your partner."</p> }.into_any(),
+        Ok(Some(Verdict::Sensible)) => {
             view! { <p class="interviewer">"That’s close enough to design with."</p> }.into_any()
         }
-        Ok(Verdict::TooHigh) => challenge("high"),
-        Ok(Verdict::TooLow) => challenge("low"),
+        Ok(Some(Verdict::TooHigh)) => challenge("high"),
+        Ok(Some(Verdict::TooLow)) => challenge("low"),
         Err(error) => view! { <p class="mock-error">{error.to_string()}</p> }.into_any(),
     }
 }
@@ -174,10 +185,11 @@ pub fn answers(mock: Mock) -> Vec<(Markup, String)> {
         let chosen = unit(mock, estimate);
         let unit = units(estimate.measure).iter().find(|unit| unit.id == chosen);
         let unit = unit.map(|unit| format!(" {}", unit.label)).unwrap_or_default();
-        let remark = match judge(mock, estimate) {
-            Ok(Verdict::TooHigh) => " (more than 10 times too high)",
-            Ok(Verdict::TooLow) => " (more than 10 times too low)",
-            Ok(Verdict::Sensible) => " (close enough to design with)",
+        let remark = match shown_verdict(mock, estimate) {
+            Ok(None) => "",
+            Ok(Some(Verdict::TooHigh)) => " (more than 10 times too high)",
+            Ok(Some(Verdict::TooLow)) => " (more than 10 times too low)",
+            Ok(Some(Verdict::Sensible)) => " (close enough to design with)",
             Err(_) => " (couldn’t be checked)",
         };
         Some((estimate.prompt.clone(), format!("{amount}{unit}{remark}")))

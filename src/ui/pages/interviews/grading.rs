@@ -8,7 +8,7 @@ use super::whiteboard::{Whiteboard, editor_design_link, has_drawing};
 use super::{Mock, follow_ups, inline, session, timer};
 use crate::shared::form;
 use hb_book::{Level, RubricPoint};
-use hb_study::interviews::{List, Note, was_raised};
+use hb_study::interviews::{List, Note};
 
 /// Renders everything that the reader checks off, and the button that records it.
 pub fn view(mock: Mock) -> AnyView {
@@ -78,7 +78,7 @@ fn rubric(mock: Mock) -> AnyView {
     let asked = follow_ups::asked(mock);
     let checklists = |came_up: bool| -> Vec<AnyView> {
         let checklist = |(level, mut points): (Level, Vec<RubricPoint>)| {
-            points.retain(|point| was_raised(point, &asked) == came_up);
+            points.retain(|point| point.is_raised(&asked) == came_up);
             (!points.is_empty()).then(|| level_checklist(mock, level, &points))
         };
         mock.rubric().into_iter().filter_map(checklist).collect()

@@ -3,6 +3,7 @@
 //! Everything that the reader does is saved with their progress as it happens, and the views show
 //! what is saved. The URL's query names the problem, and an attempt other than its latest.
 
+mod candidate;
 mod debrief;
 mod estimates;
 mod follow_ups;
@@ -40,6 +41,8 @@ enum Screen {
     Setup,
     /// The interviewer's script.
     Script(Settings),
+    /// The offer to be the candidate for a partner who has the script.
+    Candidate(Settings),
     Running(Settings),
     Debrief(Settings),
 }
@@ -50,7 +53,8 @@ struct Settings {
     problem: String,
     level: Level,
     minutes: u16,
-    /// When the attempt began, so that starting again replaces the screen. A script's is 0.
+    /// When the attempt began, so that starting again replaces the screen. It's 0 if the screen
+    /// isn't about an attempt.
     started_at: u64,
 }
 
@@ -93,12 +97,16 @@ pub fn InterviewPage() -> impl IntoView {
             |slug: &String| contents.worked_designs.iter().any(|card| card.slug == *slug);
         let problem = query.get("problem").filter(|slug| is_hydrated.get() && is_known(slug))?;
 
+        let linked = |problem| Settings {
+            problem,
+            level: parse_level(query.get_str("level")),
+            minutes: parse_minutes(query.get_str("minutes")),
+            started_at: 0,
+        };
+
         match query.get_str("view") {
-            Some("script") => {
-                let level = parse_level(query.get_str("level"));
-                let minutes = parse_minutes(query.get_str("minutes"));
-                Some(Screen::Script(Settings { problem, level, minutes, started_at: 0 }))
-            }
+            Some("script") => Some(Screen::Script(linked(problem))),
+            Some("candidate") => Some(Screen::Candidate(linked(problem))),
             Some(_) => None,
             None => {
                 let started_at = query.get_str("attempt").and_then(|start| start.parse().ok());
@@ -111,6 +119,7 @@ pub fn InterviewPage() -> impl IntoView {
     move || match screen.get() {
         Screen::Setup => setup::view(),
         Screen::Script(settings) => load(settings, partner::view),
+        Screen::Candidate(settings) => load(settings, candidate::view),
         Screen::Running(settings) => load(settings, session::view),
         Screen::Debrief(settings) => load(settings, debrief::view),
     }

@@ -3,15 +3,18 @@
 use leptos::prelude::*;
 
 use super::phase::Phase;
-use super::{Mock, follow_ups, inline};
+use super::{Mock, inline, result};
 use crate::shared::form;
 use crate::shared::markup::HtmlBlock;
-use hb_book::{FollowUp, Markup, RubricPoint, ScriptQuestion};
-use hb_components::dom::tab;
+use hb_book::{Assessed, Estimate, FollowUp, Markup, RubricPoint, ScriptQuestion};
+use hb_components::dom::address;
+use hb_components::panels::share::{CopyState, CopyStatus};
+use hb_components::site::study_store;
 use hb_route::Route;
-use hb_study::interviews::interview_url;
+use hb_study::Document;
+use hb_study::interviews::{Scorecard, Tick, candidate_url};
 
-/// Renders what to say and listen for in each phase, and then the rubric.
+/// Renders what to say and listen for in each phase, and then the rubric and the result.
 pub fn view(mock: Mock) -> AnyView {
     let problem = mock.problem.get_value();
 
@@ -28,27 +31,6 @@ pub fn view(mock: Mock) -> AnyView {
         }
     });
 
-    // The checks outlast a reload or a visit to the worked design, but not the tab.
-    let checked = tab::draft(&format!("script/{}", problem.slug));
-    let rubric = mock.rubric().into_iter().map(|(level, points)| {
-        let boxes = points.iter().map(|point| checkbox(point, checked)).collect_view();
-        view! {
-            <fieldset>
-                <legend class="eyebrow">{level.label()}</legend>
-                {boxes}
-            </fieldset>
-        }
-    });
-    let rubric = rubric.collect_view();
-
-    let cleared = tab::draft(&format!("script/{}/cleared", problem.slug));
-    let can_undo = move || checked.read().is_empty() && !cleared.read().is_empty();
-    let clear_or_undo = move |_| {
-        let current = checked.get();
-        checked.set(if can_undo() { cleared.get() } else { String::new() });
-        cleared.set(current);
-    };
-
     let facts = format!("A {} candidate · {} minutes", mock.level.label(), mock.minutes);
 
     view! {
@@ -57,57 +39,123 @@ pub fn view(mock: Mock) -> AnyView {
             <p class="note mock-facts">{facts}</p>
             <p>
                 "Don’t show this page to the candidate. Set a timer, read the highlighted lines \
-                 aloud, and let them lead. " "They can draw on paper, or "
-                <a href=interview_url(&problem.slug, mock.minutes)>"follow along here"</a>". "
-                "If they are stuck for a minute, ask what breaks first when the traffic grows or a \
-                 machine fails. "
-                "Other designs can be right, so listen for reasons. Before you start, read the \
-                 rubric at the end of this page."
+                 aloud, and let them lead. They can draw on paper, or use "
+                <a href=candidate_link(mock)>"the candidate’s page"</a>
+                ", which has the same questions and none of the answers. If they are stuck for a \
+                 minute, ask what breaks first when the traffic grows or a machine fails. Other \
+                 designs can be right, so listen for reasons. Before you start, read the rubric \
+                 at the end of this page. What you check is saved in this browser."
             </p>
+            {buttons(mock)}
             {phases}
-            <section class="card mock-rubric">
-                <h2>"Rubric and feedback"</h2>
-                <p>
-                    "Check what they covered, on their own or in answer to your questions. They \
-                     meet a level if they cover most of its points and those before it, not \
-                     counting any that you had no time to ask about. Tell them one thing that went \
-                     well, and the two most important points that they missed."
-                </p>
-                {rubric}
-                <p hidden=move || checked.read().is_empty() && !can_undo()>
-                    <button type="button" data-command="clear" on:click=clear_or_undo>
-                        {move || {
-                            if can_undo() {
-                                "Undo clearing"
-                            } else {
-                                "Clear for the next candidate"
-                            }
-                        }}
-                    </button>
-                </p>
-                <p>
-                    "Then send them "
-                    <a href=Route::WorkedDesign(&problem.slug).url()>"the worked design"</a> "."
-                </p>
-            </section>
+            {rubric(mock)}
+            <div class="mock-partner-result">{move || outcome(mock)}</div>
+            <p>
+                "Tell them one thing that went well, and what to fix first. Then send them "
+                <a href=Route::WorkedDesign(&problem.slug).url()>"the worked design"</a> "."
+            </p>
         </div>
     }
     .into_any()
 }
 
-/// Renders a rubric point's checkbox. `checked` has the ID of each checked point, in brackets.
-fn checkbox(point: &RubricPoint, checked: RwSignal<String>) -> AnyView {
-    let id = StoredValue::new(format!("[{}]", point.id));
-    let is_checked = Signal::derive(move || checked.read().contains(&*id.read_value()));
-    let set = move |is_on: bool| {
-        if is_on {
-            checked.write().push_str(&id.read_value());
-        } else {
-            checked.set(checked.get().replace(&*id.read_value(), ""));
+fn candidate_link(mock: Mock) -> String {
+    candidate_url(&mock.slug(), mock.minutes, mock.level)
+}
+
+/// Calls `read` with the interviewer's saved ticks, and subscribes to them.
+fn with_scorecard<T>(mock: Mock, read: impl FnOnce(Scorecard<'_>) -> T) -> T {
+    study_store::with(|doc| read(doc.scorecard(&mock.slug(), mock.level)))
+}
+
+/// Saves a change to the interviewer's ticks. `change` also receives the current time.
+fn update_scorecard(mock: Mock, change: impl FnOnce(Scorecard<'_>, u64) -> Document) {
+    study_store::update(|doc, now| change(doc.scorecard(&mock.slug(), mock.level), now));
+}
+
+/// Renders the buttons that prepare for a candidate.
+fn buttons(mock: Mock) -> AnyView {
+    let copied = CopyState::new();
+    let copy =
+        move |_| copied.copy(address::site_url().unwrap_or_default() + &candidate_link(mock));
+
+    let can_undo = move || with_scorecard(mock, |card| card.can_undo());
+    let is_unused = move || with_scorecard(mock, |card| card.is_blank() && !card.can_undo());
+    let label = move || if can_undo() { "Undo clearing" } else { "Clear for the next candidate" };
+    let clear = move |_| update_scorecard(mock, |card, now| card.clear_or_undo(now));
+
+    view! {
+        <p class="row buttons">
+            <button type="button" data-command="copy-candidate" on:click=copy>
+                "Copy the candidate’s link"
+            </button>
+            <button type="button" data-command="clear" disabled=is_unused on:click=clear>
+                {label}
+            </button>
+            <CopyStatus copied />
+        </p>
+    }
+    .into_any()
+}
+
+/// Renders the points of each level up to the candidate's.
+fn rubric(mock: Mock) -> AnyView {
+    let point_box =
+        |point: &RubricPoint| checkbox(mock, Tick::Covered(point.mark()), inline(&point.text));
+    let levels = mock.rubric().into_iter().map(|(level, points)| {
+        let boxes = points.iter().map(point_box).collect_view();
+        view! {
+            <fieldset>
+                <legend class="eyebrow">{level.label()}</legend>
+                {boxes}
+            </fieldset>
         }
+    });
+    let levels = levels.collect_view();
+
+    view! {
+        <section class="card mock-rubric">
+            <h2>"Rubric"</h2>
+            <p>
+                "Check what they covered, on their own or in answer to your questions, and their \
+                 result appears below. They meet a level if they cover most of its points and \
+                 most of each lower level’s. A point that didn’t come up doesn’t count against \
+                 them."
+            </p>
+            {levels}
+        </section>
+    }
+    .into_any()
+}
+
+/// Renders the candidate's result, once the interviewer has checked something.
+fn outcome(mock: Mock) -> Option<AnyView> {
+    let content = mock.content.get_value();
+    let (scores, fixes) = with_scorecard(mock, |card| {
+        (!card.is_blank()).then(|| {
+            card.with_debrief(&content.script, |debrief| {
+                (result::scores(debrief, None), debrief.fixes())
+            })
+        })
+    })?;
+
+    let view = view! {
+        <section class="card">{scores}</section>
+        {result::fix_list(mock, fixes, None)}
+    };
+    Some(view.into_any())
+}
+
+/// Renders the checkbox that saves a tick.
+fn checkbox(mock: Mock, tick: Tick, label: AnyView) -> AnyView {
+    let tick = StoredValue::new(tick);
+    let is_checked =
+        Signal::derive(move || with_scorecard(mock, |card| card.has(&tick.read_value())));
+    let set = move |is_on: bool| {
+        update_scorecard(mock, |card, now| card.set(&tick.read_value(), is_on, now));
     };
 
-    form::checkbox(inline(&point.text), is_checked, Callback::new(set))
+    form::checkbox(label, is_checked, Callback::new(set))
 }
 
 /// Renders the interviewer's part in one phase.
@@ -120,8 +168,8 @@ fn script(mock: Mock, phase: Phase) -> AnyView {
         Phase::Estimates => estimates_script(mock),
         Phase::Api => with_model(phase, &content.api),
         Phase::Design => design_script(mock),
-        Phase::Change => exchange(&content.script.change),
-        Phase::FollowUps => exchanges(&follow_ups::planned(mock)),
+        Phase::Change => exchange(mock, &content.script.change, Assessed::Change, None),
+        Phase::FollowUps => follow_ups_script(mock),
     }
 }
 
@@ -154,8 +202,14 @@ fn clarify_script(mock: Mock) -> AnyView {
 
 fn estimates_script(mock: Mock) -> AnyView {
     let content = mock.content.get_value();
-    let estimates = content.script.estimates.iter();
-    let numbers = estimates.map(|estimate| ask(&estimate.prompt, &estimate.working)).collect_view();
+    let number = |estimate: &Estimate| {
+        let tick = Tick::Right(Assessed::Estimate(estimate.id.clone()));
+        view! {
+            {ask(&estimate.prompt, &estimate.working)}
+            {checkbox(mock, tick, "They were close enough".into_any())}
+        }
+    };
+    let numbers = content.script.estimates.iter().map(number).collect_view();
 
     view! {
         {with_model(Phase::Estimates, &content.estimates)}
@@ -170,15 +224,10 @@ fn estimates_script(mock: Mock) -> AnyView {
 
 fn design_script(mock: Mock) -> AnyView {
     let content = mock.content.get_value();
-    let questions = exchanges(&content.script.design_questions);
 
     view! {
         {with_model(Phase::Design, &content.design)}
-        <p>
-            "Give them about half of this time to draw. Then ask these questions in order until \
-             the time is up, and skip any that they have already answered."
-        </p>
-        {questions}
+        <p>"Give them about half of this time to draw. Then have them walk you through it."</p>
         <h3>"Background, if you need it"</h3>
         {mock.reasoning()}
     }
@@ -198,12 +247,37 @@ fn with_model(phase: Phase, model: &Markup) -> AnyView {
     .into_any()
 }
 
-fn exchanges(questions: &[ScriptQuestion]) -> AnyView {
-    questions.iter().map(|question| exchange(&question.exchange)).collect_view().into_any()
+/// Renders the questions in the order that the candidate's page shows them.
+fn follow_ups_script(mock: Mock) -> AnyView {
+    let content = mock.content.get_value();
+    let question = |(index, question): (usize, &ScriptQuestion)| {
+        let asked = Tick::Asked(question.id.clone());
+        let asked = (index > 0).then(|| checkbox(mock, asked, "I asked this".into_any()));
+        let part = Assessed::FollowUp(question.id.clone());
+        let exchange = exchange(mock, &question.exchange, part, asked);
+        view! { <div class="mock-follow-up">{exchange}</div> }
+    };
+    let questions = content.script.question_order(mock.level).into_iter().enumerate();
+    let questions = questions.map(question).collect_view();
+
+    view! {
+        <p>
+            "Ask the first question even if the time is up. Then ask the others in order, while \
+             there is time."
+        </p>
+        {questions}
+    }
+    .into_any()
 }
 
-fn exchange(follow_up: &FollowUp) -> AnyView {
-    ask(&follow_up.prompt, &follow_up.answer)
+/// Renders a question and its answer, with the boxes to check for it.
+fn exchange(mock: Mock, script: &FollowUp, part: Assessed, asked: Option<AnyView>) -> AnyView {
+    view! {
+        {ask(&script.prompt, &script.answer)}
+        {asked}
+        {checkbox(mock, Tick::Right(part), "They had the main idea".into_any())}
+    }
+    .into_any()
 }
 
 /// Renders a question, and the answer to listen for.

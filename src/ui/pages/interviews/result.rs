@@ -17,8 +17,15 @@ use hb_study::interviews::{Debrief, Fix, Flag, List, Note, setup_url};
 /// Renders the result, and what to read next.
 pub fn view(mock: Mock) -> AnyView {
     let slug = mock.slug();
-    let scores = debrief::with(mock, |debrief| scores(mock, debrief));
-    let fixes = fix_list(mock, debrief::with(mock, |debrief| debrief.fixes()));
+    let scores = debrief::with(mock, |debrief| own_scores(mock, debrief));
+    let reminder = view! {
+        <p class="muted">
+            "Your "<a href=Route::Flashcards.url()>"flashcards"</a>
+            " will bring back what you left out."
+        </p>
+    };
+    let fixes = debrief::with(mock, |debrief| debrief.fixes());
+    let fixes = fix_list(mock, fixes, Some(reminder.into_any()));
     let has_fixes = fixes.is_some();
     let worked_design =
         NextActivity::new("Next", "Read the worked design", &Route::WorkedDesign(&slug).url());
@@ -42,44 +49,17 @@ pub fn view(mock: Mock) -> AnyView {
     .into_any()
 }
 
-/// Renders the level that the reader reached, and the score of each part of the interview.
-fn scores(mock: Mock, debrief: &Debrief<'_>) -> AnyView {
-    let verdict = match debrief.level_reached().and_then(|index| Level::ALL.get(index)) {
-        None => "Not at mid-level yet",
-        Some(Level::Mid) => "A mid-level answer",
-        Some(Level::Senior) => "A senior answer",
-        Some(Level::Staff) => "A staff answer",
-    };
-
-    let levels = Level::ALL.into_iter().zip(debrief.levels());
-    let levels: Vec<_> = levels
-        .map(|(level, points)| score(format!("{} points", capitalize(level.label())), points))
-        .collect();
-
+/// Renders the reader's scores, with the button that changes their grades.
+fn own_scores(mock: Mock, debrief: &Debrief<'_>) -> AnyView {
+    // Only the reader can say which of the script's questions match their own.
     let facts = &debrief.script.clarifications;
     let asked = facts.iter().filter(|fact| mock.has(List::Asked, &fact.id)).count();
-    let others = [
-        // Only the reader can say which of the script's questions match their own.
-        ("Clarifying questions", Points { covered: asked, total: facts.len() }, asked > 0),
-        ("Follow-ups", debrief.questions(), true),
-        ("Estimates", debrief.close_estimates(), true),
-    ];
-    let others: Vec<_> = others
-        .into_iter()
-        .filter(|(_, _, is_known)| *is_known)
-        .map(|(label, points, _)| score(label.to_owned(), points))
-        .collect();
+    let clarifications = (asked > 0).then_some(Points { covered: asked, total: facts.len() });
 
     let regrade = move |_| mock.set_flag(Flag::Graded, false);
     view! {
         <section class="card">
-            <h2 class="mock-verdict">{verdict}</h2>
-            <ul class="mock-scores" role="list">
-                {levels}
-            </ul>
-            <ul class="mock-scores" role="list">
-                {others}
-            </ul>
+            {scores(debrief, clarifications)}
             {other_estimates(mock, debrief)}
             <p class="muted">
                 "By your own grades. To reach a level, you need most of its points, and most of \
@@ -89,6 +69,35 @@ fn scores(mock: Mock, debrief: &Debrief<'_>) -> AnyView {
                 </button>
             </p>
         </section>
+    }
+    .into_any()
+}
+
+/// Renders the level that the candidate reached, and the score of each part of the interview.
+pub fn scores(debrief: &Debrief<'_>, clarifications: Option<Points>) -> AnyView {
+    let levels = Level::ALL.into_iter().zip(debrief.levels());
+    let levels: Vec<_> = levels
+        .map(|(level, points)| score(format!("{} points", capitalize(level.label())), points))
+        .collect();
+
+    let others = [
+        ("Clarifying questions", clarifications),
+        ("Follow-ups", Some(debrief.questions())),
+        ("Estimates", Some(debrief.close_estimates())),
+    ];
+    let others: Vec<_> = others
+        .into_iter()
+        .filter_map(|(label, points)| Some(score(label.to_owned(), points?)))
+        .collect();
+
+    view! {
+        <h2 class="mock-verdict">{debrief.verdict()}</h2>
+        <ul class="mock-scores" role="list">
+            {levels}
+        </ul>
+        <ul class="mock-scores" role="list">
+            {others}
+        </ul>
     }
     .into_any()
 }
@@ -110,7 +119,7 @@ fn other_estimates(mock: Mock, debrief: &Debrief<'_>) -> Option<AnyView> {
 
 fn score(label: String, points: Points) -> AnyView {
     let Points { covered, total } = points;
-    let text = if total == 0 { "not asked".to_owned() } else { points.to_string() };
+    let text = if total == 0 { "not assessed".to_owned() } else { points.to_string() };
     let marks = (0..total).map(|index| view! { <i class:is-covered=index < covered></i> });
 
     view! {
@@ -125,7 +134,7 @@ fn score(label: String, points: Points) -> AnyView {
 }
 
 /// Renders what to work on, each with a link to where the worked design explains it.
-fn fix_list(mock: Mock, fixes: Vec<Fix>) -> Option<AnyView> {
+pub fn fix_list(mock: Mock, fixes: Vec<Fix>, footer: Option<AnyView>) -> Option<AnyView> {
     let title = match fixes.len() {
         0 => return None,
         1 => "Fix this first",
@@ -158,10 +167,7 @@ fn fix_list(mock: Mock, fixes: Vec<Fix>) -> Option<AnyView> {
             <ol class="link-rows" role="list">
                 {items}
             </ol>
-            <p class="muted">
-                "Your "<a href=Route::Flashcards.url()>"flashcards"</a>
-                " will bring back what you left out."
-            </p>
+            {footer}
         </section>
     };
     Some(list.into_any())
@@ -169,8 +175,17 @@ fn fix_list(mock: Mock, fixes: Vec<Fix>) -> Option<AnyView> {
 
 /// Renders a question with its answer, because the worked design's page doesn't have them all.
 fn question_fix(mock: Mock, part: &Assessed, prompt: &Markup) -> AnyView {
-    let exchange = debrief::exchanges(mock).into_iter().find(|exchange| exchange.part == *part);
-    let answer = exchange.map(|exchange| inline(&exchange.script.answer));
+    let content = mock.content.get_value();
+    let exchange = match part {
+        Assessed::FollowUp(id) => {
+            let question = content.script.questions().find(|question| question.id == *id);
+            question.map(|question| &question.exchange)
+        }
+        Assessed::Change => Some(&content.script.change),
+        Assessed::Level(_) | Assessed::Estimate(_) => None,
+    };
+
+    let answer = exchange.map(|exchange| inline(&exchange.answer));
     view! {
         <li class="mock-fix-question">
             <strong>{inline(prompt)}</strong>

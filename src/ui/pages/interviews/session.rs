@@ -162,6 +162,10 @@ fn content(mock: Mock, phase: Phase) -> AnyView {
     let question = phase.question().into_any();
     let brief = "Your answer. Short notes are enough";
     let body = match phase {
+        Phase::Clarify if mock.is(Flag::Partner) => {
+            let label = "Ask your partner aloud, and note their answers";
+            exchange(question, Note::Questions, label, LONG_ANSWER)
+        }
         Phase::Clarify => {
             let own = exchange(question, Note::Questions, "Your questions", SHORT_ANSWER);
             view! {
@@ -320,11 +324,11 @@ fn notes(mock: Mock, phase: Phase) -> Option<AnyView> {
         return None;
     }
 
-    // The estimates depend on these, so they include the ones that the reader didn't ask for.
-    let facts = mock.content.read_value().script.clarifications.clone();
-    let facts = facts.iter().map(|fact| &fact.exchange);
-    let facts = facts.map(|fact| (inline(&fact.prompt), inline(&fact.answer)));
-    let entries = facts.chain(written_notes(mock, phase)).collect();
+    let mut entries = known_facts(mock);
+    entries.extend(written_notes(mock, phase));
+    if entries.is_empty() {
+        return None;
+    }
 
     let notes = view! {
         <section class="card mock-notes">
@@ -333,6 +337,20 @@ fn notes(mock: Mock, phase: Phase) -> Option<AnyView> {
         </section>
     };
     Some(notes.into_any())
+}
+
+/// Returns the interviewer's facts, or else the reader's notes on those that a partner revealed.
+fn known_facts(mock: Mock) -> Vec<(AnyView, AnyView)> {
+    if mock.is(Flag::Partner) {
+        let text = Some(mock.note(&Note::Questions)).filter(|text| !text.trim().is_empty());
+        let entry = text.map(|text| (Phase::Clarify.title().into_any(), text.into_any()));
+        return entry.into_iter().collect();
+    }
+
+    // The estimates depend on these, so they include the ones that the reader didn't ask for.
+    let content = mock.content.read_value();
+    let facts = content.script.clarifications.iter().map(|fact| &fact.exchange);
+    facts.map(|fact| (inline(&fact.prompt), inline(&fact.answer))).collect()
 }
 
 /// Returns the title and the text of each thing that the reader wrote before a phase.

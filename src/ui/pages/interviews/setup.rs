@@ -15,7 +15,8 @@ use hb_components::panels::share::{CopyState, CopyStatus};
 use hb_components::site::{clock, study_store};
 use hb_route::Route;
 use hb_study::interviews::{
-    Attempt, FULL_MINUTES, Flag, SHORT_MINUTES, attempt_url, interview_url, partner_url,
+    Attempt, FULL_MINUTES, Flag, SHORT_MINUTES, attempt_url, candidate_url, interview_url,
+    partner_url,
 };
 use hb_study::time::format_datetime;
 
@@ -76,6 +77,7 @@ pub fn view() -> AnyView {
 
     let copied = CopyState::new();
     let script = move || partner_url(&problem.read(), minutes.get(), level.get());
+    let candidate = move || candidate_url(&problem.read(), minutes.get(), level.get());
     let copy_script = move |_| copied.copy(address::site_url().unwrap_or_default() + &script());
 
     let earlier = move || {
@@ -132,12 +134,13 @@ pub fn view() -> AnyView {
                     <h2>"With a partner"</h2>
                     <p>
                         "Send them the script. It has what to say, the facts to reveal, and the \
-                         rubric, so don’t read it yourself."
+                         rubric, so don’t read it yourself. Then continue as the candidate."
                     </p>
                     <p class="row buttons">
                         <button type="button" data-command="copy-script" on:click=copy_script>
                             "Copy the script’s link"
                         </button>
+                        <a href=candidate>"I’m the candidate"</a>
                         <a href=script>"I’m the interviewer"</a>
                         <CopyStatus copied />
                     </p>

@@ -20,7 +20,7 @@ use crate::compile::markup::html::is_kebab_case;
 use crate::compile::render::figure;
 use crate::compile::render::writer::Writer;
 use crate::{
-    Estimate, FollowUp, Heading, Interview, Markup, Measure, Page, PageCard, Prerequisite,
+    Estimate, FollowUp, Heading, Interview, Level, Markup, Measure, Page, PageCard, Prerequisite,
     RubricPoint, ScriptQuestion, Segment, word_count,
 };
 use hb_diagram::{Detail, Fit};
@@ -295,6 +295,8 @@ fn render_sections<'a>(
     let levels = LEVELS.map(|(key, _)| {
         rubric_points(writer, &mut table, key, &headings, &mut point_ids, &mut references)
     });
+    let level_starts = levels.each_ref().map(|(start, _)| *start);
+    let levels = levels.map(|(_, points)| points);
     let cards = level_cards(&levels);
     segments.push(section(writer, start, "levels", "What each level covers", &cards));
 
@@ -333,7 +335,30 @@ fn render_sections<'a>(
         follow_ups,
         change,
     };
+    check_levels_come_up(writer, &interview, level_starts);
     Some((interview, segments))
+}
+
+/// Reports the lowest level that an interview with time for only one question can't assess.
+/// `starts` has the location of each level's points.
+fn check_levels_come_up<'a>(writer: &Writer<'a>, interview: &Interview, starts: [Location<'a>; 3]) {
+    // A level without points, and a link to no question, have been reported.
+    let is_known = |id: &String| {
+        id == RubricPoint::CHANGE || interview.questions().any(|question| question.id == *id)
+    };
+    let mut links = interview.levels.iter().flatten().filter_map(|point| point.raised_by.as_ref());
+    if interview.levels.iter().any(Vec::is_empty) || !links.all(is_known) {
+        return;
+    }
+
+    let mut levels = Level::ALL.into_iter().zip(LEVELS).zip(starts);
+    let unreachable = levels.find(|((level, _), _)| interview.opening_question(*level).is_none());
+    if let Some(((_, (key, _)), start)) = unreachable {
+        let message = format!("a mock interview with one question can't reach the `{key}` level");
+        let help = "use `raised_by`, so that a point of this level and of each lower one has come \
+                    up after one question";
+        writer.report(start, message, help);
+    }
 }
 
 fn is_running_figure(segment: &Segment) -> bool {
@@ -540,7 +565,7 @@ fn parse_measure<'a>(writer: &Writer<'a>, name: &SourceText<'a>) -> Option<Measu
 }
 
 /// Reads a level's points, each of which names one of `headings`. Adds the questions that they
-/// name to `references`.
+/// name to `references`. Also returns the location of the first point.
 fn rubric_points<'a>(
     writer: &mut Writer<'a>,
     table: &mut TomlTable<'_, 'a>,
@@ -548,13 +573,14 @@ fn rubric_points<'a>(
     headings: &[Heading],
     ids: &mut Ids,
     references: &mut Vec<SourceText<'a>>,
-) -> Vec<RubricPoint> {
+) -> (Location<'a>, Vec<RubricPoint>) {
     let diagnostics = writer.ctx.diagnostics;
     let tables = table.tables(key, diagnostics);
     if tables.is_empty() {
         let help = format!("add `{key} = [{{ id = …, point = …, see = … }}]`");
         writer.report(table.location(), format!("the rubric has no `{key}` points"), help);
     }
+    let start = tables.first().map_or(table.location(), TomlTable::location);
 
     let parse = |mut table: TomlTable<'_, 'a>| {
         let id = ids.read(writer, &mut table);
@@ -575,7 +601,7 @@ fn rubric_points<'a>(
         }
         Some(RubricPoint { id: id?, text, section: section?, raised_by })
     };
-    tables.into_iter().filter_map(parse).collect()
+    (start, tables.into_iter().filter_map(parse).collect())
 }
 
 /// Renders a generated section, and adds it to the anchors, the outline, and the word count.
