@@ -318,6 +318,7 @@ fn another_try_at_a_written_problem_starts_blank_and_a_set_s_results_stay() {
 fn the_check_keeps_a_verdict_and_a_question_keeps_its_self_grade() {
     browser().run_test(|session| async move {
         session.open("/check/").await;
+        session.click("[data-level=senior]").await;
         session.click(".option-wrong label").await;
         session.reload().await;
         session.find(".option-wrong :checked").await;

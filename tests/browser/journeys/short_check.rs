@@ -32,12 +32,13 @@ async fn topics_listed(session: &Session, standing: &str) -> Vec<String> {
 }
 
 #[test]
-fn two_missed_topics_are_named_and_a_later_right_answer_shows() {
+fn two_missed_topics_are_named_and_the_same_question_on_the_same_day_is_no_new_evidence() {
     browser().with_script(RECORD_LAYOUT_SHIFTS).run_test(|session| async move {
         session.set_viewport(390, 664).await;
         session.open("/").await;
         session.click(".home-actions [href='practice/']").await;
         session.click(".check-offer .primary").await;
+        session.click("[data-level=senior]").await;
 
         answer(&session, "1 of 12", "option-wrong").await;
         answer(&session, "2 of 13", "option-wrong").await;
@@ -71,9 +72,7 @@ fn two_missed_topics_are_named_and_a_later_right_answer_shows() {
         session.open("/chapter/caching/#more-cache-nodes").await;
         session.click("#more-cache-nodes .option-right label").await;
         session.open("/practice/").await;
-        session.wait_for_text("[data-standing=work-on]", "1 of 2").await;
-        let still_weak = ["Replication 0 of 2 right", "Distributed caching 1 of 2 right"];
-        assert_eq!(topics_listed(&session, "work-on").await, still_weak);
+        assert_eq!(topics_listed(&session, "work-on").await, weak);
     });
 }
 
@@ -82,6 +81,7 @@ fn the_home_page_gives_the_whole_reason_for_the_next_task_and_nothing_shifts() {
     browser().with_script(RECORD_LAYOUT_SHIFTS).run_test(|session| async move {
         session.set_viewport(390, 664).await;
         session.open("/check/").await;
+        session.click("[data-level=senior]").await;
         answer(&session, "1 of 12", "option-wrong").await;
         session.find(".check-screen[aria-label='Question 2 of 13']").await;
 
@@ -110,6 +110,8 @@ fn the_first_question_takes_the_focus_even_if_it_arrives_during_hydration() {
 
     browser().with_script(SLOW_HYDRATION).run_test(|session| async move {
         session.open("/check/").await;
+        session.find(".check-level h2:focus").await;
+        session.click("[data-level=senior]").await;
         session.find(".check-quiz fieldset:focus").await;
     });
 }

@@ -9,7 +9,6 @@ use super::rearrange::{List, RowControls};
 use super::responses::comparison_link;
 use super::state::OpenPlan;
 use super::{own_demo, round};
-use crate::shared::level;
 use crate::shared::library::Library;
 use crate::shared::markup::HtmlBlock;
 use hb_book::{ITEM_MINUTES, Level, Round};
@@ -17,7 +16,7 @@ use hb_components::dom::query;
 use hb_components::dom::tab;
 use hb_components::kit::fold::Fold;
 use hb_study::groups::{AgendaItem, ChosenItem, FullMeeting, Meeting, Subject};
-use hb_study::interviews::{SHORT_MINUTES, partner_url, setup_url};
+use hb_study::interviews::{SHORT_MINUTES, candidate_url, partner_url};
 
 /// The agenda of the meeting on screen. While it's being edited, it also lists the removed items.
 #[component]
@@ -241,14 +240,14 @@ fn mock_details(meeting: &Meeting) -> Option<AnyView> {
     });
     let pairs = pairs.collect_view();
 
-    let level = untrack(level::get).unwrap_or(Level::ASSUMED);
-    let setup = setup_url(&card.slug, SHORT_MINUTES);
-    let script = partner_url(&card.slug, SHORT_MINUTES, level);
+    // The partners follow these links on their own devices, so neither one's level may decide.
+    let candidate = candidate_url(&card.slug, SHORT_MINUTES, Level::ASSUMED);
+    let script = partner_url(&card.slug, SHORT_MINUTES, Level::ASSUMED);
     let view = view! {
         <p>{card.title.clone()}</p>
         <ul>{pairs}</ul>
         <p>
-            <a href=setup>"For the candidate"</a>
+            <a href=candidate>"For the candidate"</a>
             " · "
             <a href=script>"For the interviewer"</a>
         </p>

@@ -44,6 +44,13 @@ impl<'a> Builder<'a> {
         let (reached, unreached): (Vec<_>, Vec<_>) =
             topics.partition(|chapter| self.checked.iter().any(|(checked, _)| checked == chapter));
 
+        // What the reader has read still counts toward their plan.
+        for chapter in reached.iter().chain(&unreached) {
+            if self.has_read(chapter) {
+                self.add_reading(chapter, Optional);
+            }
+        }
+
         // A senior candidate is asked the common designs too, so theirs start with one.
         designs.sort_by_key(|design| (mocks.contains(design), !design.is_hard));
         let common = designs.iter().position(|design| !design.is_hard);

@@ -543,6 +543,11 @@ impl<'a> Builder<'a> {
         reading::chapter(card, topic, reading::sitting_minutes(self.goal), self.doc)
     }
 
+    /// Returns whether the reader had finished a chapter's main text before today.
+    pub fn has_read(&self, chapter: &str) -> bool {
+        self.reading(chapter).iter().all(|part| is_before_today(part.finished_at(), self.time))
+    }
+
     fn reading_parts(&self, chapter: &str) -> Vec<Activity> {
         self.reading(chapter).into_iter().map(|part| part.activity).collect()
     }
