@@ -256,20 +256,20 @@ fn an_omitted_design_is_named_and_can_be_swapped_in() {
 }
 
 #[test]
-fn three_core_replication_questions_reach_the_flashcards_in_12_actions() {
+fn three_replication_questions_reach_the_flashcards_in_13_actions() {
     browser().run_test(|session| async move {
         session.set_viewport(360, 740).await;
-        let mut task = ActionBudget::start(&session, 12).await;
+        let mut task = ActionBudget::start(&session, 13).await;
         task.click(".home-actions [href='practice/']").await;
         task.click(".practice-tools [href='drill/']").await;
         task.select(".setup select", "replication").await;
         task.click("[data-command=begin]").await;
         for _ in 0..3 {
             task.click("[data-command=show]").await;
-            session.wait_for_text(".interview-question", "Core question").await;
             session.wait_for_text(".interview-question", " · Replication").await;
             task.click("[data-command=missed]").await;
         }
+        task.click("[data-command=end]").await;
         task.click(".drill a[href='review/']").await;
         wait_for_recent(&session, 3).await;
         session.wait_for_text(".review-recent", "to review · Replication").await;

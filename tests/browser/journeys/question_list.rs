@@ -51,8 +51,7 @@ fn filters_are_in_the_url_and_choose_what_to_practice() {
         })
         .await;
         session.click("[data-command=practice]").await;
-        let is_selected = "document.querySelector('.setup select')?.value === 'replication'";
-        session.wait_until("the drill opens on the topic", is_selected).await;
+        session.wait_for_text(".interview-question", "Scenario · staff · Replication").await;
     });
 }
 

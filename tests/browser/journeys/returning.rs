@@ -138,6 +138,12 @@ fn an_answer_that_loads_late_is_open_after_a_reload() {
     });
 }
 
+/// Goes Back or Forward without waiting. The driver's own commands can fail if the page responds by
+/// reloading.
+async fn traverse(session: &Session, steps: i8) {
+    session.execute(&format!("setTimeout(() => history.go({steps}))")).await;
+}
+
 #[test]
 fn back_and_forward_work_while_a_reloaded_page_loads() {
     browser().with_script(STALL_FETCHES).run_test(|session| async move {
@@ -153,9 +159,9 @@ fn back_and_forward_work_while_a_reloaded_page_loads() {
             session.execute(&format!("sessionStorage.stalled = '{stalled}'")).await;
             session.start_reload().await;
 
-            session.back().await;
+            traverse(&session, -1).await;
             wait_for_heading(&session, "About").await;
-            session.forward().await;
+            traverse(&session, 1).await;
             session.wait_until("the later page is back", "!document.title.includes('About')").await;
 
             session.execute("sessionStorage.stalled = ''").await;
@@ -179,7 +185,7 @@ fn a_bundle_that_arrives_after_back_does_not_hydrate_the_wrong_page() {
         session.execute("sessionStorage.held = 'yes'").await;
         session.start_reload().await;
 
-        session.back().await;
+        traverse(&session, -1).await;
         session.find("html[data-ready]:not([data-trapped]) .chapter-body").await;
     });
 }
