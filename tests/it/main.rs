@@ -29,6 +29,7 @@ mod logical_clocks;
 mod mangled_links;
 mod mock_interviews;
 mod model_checking;
+mod notebook;
 mod outcomes;
 mod own_content;
 mod plan;

@@ -279,7 +279,7 @@ const RANKED_FOLDERS: [(&str, &str, Ranks); 5] = [
             &["document"],
             &["cards"],
             &["activity"],
-            &["reading", "interviews"],
+            &["reading", "notebook", "interviews"],
             &["practice", "groups"],
             &["saved"],
         ],
@@ -318,7 +318,7 @@ const RANKED_FOLDERS: [(&str, &str, Ranks); 5] = [
         "crate::",
         &[
             &["shared"],
-            &["saved", "reading", "practice", "interviews", "groups"],
+            &["saved", "reading", "notebook", "practice", "interviews", "groups"],
             &["frame", "home"],
             &["study"],
             &["app"],

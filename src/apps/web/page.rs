@@ -1,7 +1,7 @@
 //! Entry point of the page bundle, which hydrates the prerendered page.
 
 use hb_pages::study::{
-    Loaders, MIGRATE, Migrator, PUBLISH_NEXT_TASK, Publisher, Renderer, StudyRoute,
+    HIGHLIGHTS, Loaders, MIGRATE, Migrator, PUBLISH_NEXT_TASK, Publisher, Renderer, StudyRoute,
 };
 
 /// Loads a constant, and the code that it refers to, as the chunk `$name`.
@@ -30,6 +30,7 @@ fn main() {
     wasm_bindgen_futures::spawn_local(hb_pages::app::hydrate(Loaders {
         page: |route| Box::pin(load_page(route)),
         next_task: || Box::pin(load_next_task()),
+        highlights: || Box::pin(load_highlights()),
         migration: || Box::pin(load_migration()),
     }));
 }
@@ -46,12 +47,17 @@ async fn load_page(route: StudyRoute) -> Option<Renderer> {
         StudyRoute::Flashcards => chunk!(review, Renderer, StudyRoute::Flashcards.renderer()),
         StudyRoute::Interview => chunk!(interview, Renderer, StudyRoute::Interview.renderer()),
         StudyRoute::Group => chunk!(group, Renderer, StudyRoute::Group.renderer()),
+        StudyRoute::Notebook => chunk!(notebook, Renderer, StudyRoute::Notebook.renderer()),
         StudyRoute::YourData => chunk!(your_data, Renderer, StudyRoute::YourData.renderer()),
     }
 }
 
 async fn load_next_task() -> Option<Publisher> {
     chunk!(next_task, Publisher, PUBLISH_NEXT_TASK)
+}
+
+async fn load_highlights() -> Option<Renderer> {
+    chunk!(highlights, Renderer, HIGHLIGHTS)
 }
 
 async fn load_migration() -> Option<Migrator> {

@@ -89,6 +89,8 @@ routes! {
         Interview = "interview",
         /// A study group's course and meetings.
         Group = "group",
+        /// The reader's highlights, notes, saved runs, designs, and mock interviews.
+        Notebook = "notebook",
         /// The reader's saved data.
         YourData = "your-data",
         /// The ways to download or print the book.
@@ -191,7 +193,7 @@ mod tests {
         let published = "./ cheat-sheets/ labs/ design/ code/ questions/ glossary/ practice/ check/ \
             plan/ drill/ problems/ review/ interview/ group/ your-data/ offline/ book/ about/ \
             licenses/ chapter/x/ question/x/ lab/x/ embed/x/ lesson/x/ design/x/ walkthrough/x/ \
-            code/x/ experiment/x/";
+            code/x/ experiment/x/ notebook/";
 
         for url in published.split(' ') {
             assert!(EXAMPLES.iter().any(|route| route.url() == url), "{url}");

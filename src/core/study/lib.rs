@@ -4,9 +4,9 @@
 //! All progress is a `Document` of typed records. `Store` saves them one at a time, and
 //! `src/ui/components/site/study_store.rs` connects it to the browser. See `docs/saved-data.md`.
 //!
-//! Each feature has a module, as it has among the pages: `saved`, `reading`, `practice`,
-//! `interviews`, and `groups`. What they share is below them: `document`, `cards`, `activity`,
-//! `next`, and `time`.
+//! Each feature has a module, as it has among the pages: `saved`, `reading`, `notebook`,
+//! `practice`, `interviews`, and `groups`. What they share is below them: `document`, `cards`,
+//! `activity`, `next`, and `time`.
 //!
 //! # Example
 //!
@@ -62,6 +62,7 @@ mod document;
 pub mod groups;
 pub mod interviews;
 pub mod next;
+pub mod notebook;
 pub mod practice;
 pub mod reading;
 pub mod saved;

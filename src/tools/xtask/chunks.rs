@@ -102,6 +102,7 @@ pub const LABS: &[Group] = &[
 pub const PAGE: &[Group] = &[
     Group::Only(&[&["practice", "check", "plan"]]),
     Group::Only(&[&["group", "next_task"]]),
+    Group::Only(&[&["group", "notebook"]]),
     Group::Only(&[&["group", "your_data", "migration"]]),
     Group::Only(&[&["group", "interview", "problems", "review", "your_data"]]),
     Group::Only(&[&["group", "interview", "practice", "check", "plan", "next_task"]]),

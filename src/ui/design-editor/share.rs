@@ -5,10 +5,12 @@ use hb_components::dom::release::diagnose_failure;
 use hb_components::dom::{download, files, focus, url_codec};
 use hb_components::kit::popover::{self, Popover};
 use hb_components::panels::share::{CopyState, CopyStatus};
+use hb_components::site::notebook::SaveToNotebook;
 use hb_components::site::{clock, study_store, versions};
 use hb_design::{DesignChallenge, link};
 use hb_diagram::{Detail, Layout};
 use hb_service_sim::DesignFile;
+use hb_study::notebook::Subject;
 use hb_study::saved::Writing;
 use hb_study::time::format_datetime;
 use hb_study::{Document, parse_document};
@@ -21,6 +23,9 @@ use crate::mount::{ImportFn, ImportLoader};
 use crate::saving::Saving;
 use crate::state::Editor;
 use hb_route::Route;
+
+/// The maximum length of a design's name, in UTF-16 code units.
+const MAX_NAME_LEN: usize = 100;
 
 const NO_DESIGN_IN_FILE: &str = "It has no design for this page. If it’s a backup of your \
                                  progress, merge it on the “Your data” page.";
@@ -100,6 +105,7 @@ pub(crate) fn menu(saving: Saving) -> AnyView {
                     "Save as PNG"
                 </button>
             </div>
+            {save_to_notebook(editor)}
             {designs_set_aside(editor, status)}
             <p class="export-status" role="status">
                 {status}
@@ -112,6 +118,40 @@ pub(crate) fn menu(saving: Saving) -> AnyView {
                 "Import file " <input type="file" data-command="import" on:change=import />
             </label>
         </Popover>
+    }
+    .into_any()
+}
+
+/// Renders the form that keeps a copy of the design under a name.
+fn save_to_notebook(editor: Editor) -> AnyView {
+    let name = RwSignal::new(String::new());
+    let notebook = SaveToNotebook::default();
+    Effect::new(move |_| editor.design_file.with(|_| notebook.reset()));
+
+    let save = move |event: leptos::ev::SubmitEvent| {
+        event.prevent_default();
+        let payload =
+            link::encode(&editor.design_file.get_untracked(), editor.stage.get_untracked());
+        let design =
+            payload.ok().map(|payload| Subject::Design { challenge: editor.id(), payload });
+        notebook.save(design, &name.get_untracked());
+    };
+
+    view! {
+        <form class="row save-design" on:submit=save>
+            <input
+                type="text"
+                data-set="design-name"
+                maxlength=MAX_NAME_LEN.to_string()
+                aria-label="A name for this design"
+                placeholder="Name this design"
+                on:input=move |event| name.set(event_target_value(&event))
+            />
+            <button type="submit" data-command="save-to-notebook">
+                "Save to notebook"
+            </button>
+        </form>
+        {notebook.status()}
     }
     .into_any()
 }

@@ -109,6 +109,7 @@ pub fn App(
                             view=|| study::view(StudyRoute::Interview)
                         />
                         <Page path=at(Route::Group) view=|| study::view(StudyRoute::Group) />
+                        <Page path=at(Route::Notebook) view=|| study::view(StudyRoute::Notebook) />
                         <Page path=at(Route::YourData) view=|| study::view(StudyRoute::YourData) />
                         <Page path=by_id(Route::Question) view=QuestionPage />
                         <Page path=by_id(Route::Lab) view=LabPage />
@@ -123,6 +124,7 @@ pub fn App(
             </main> <HydrationBoundary>
                 <Footer />
                 <TermCard />
+                {study::offer_highlights()}
             </HydrationBoundary>
         </Router>
     }

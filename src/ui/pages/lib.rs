@@ -12,6 +12,7 @@
 //!   - `reading/` has chapters, labs, designs, questions, and reference pages. `interactive.rs`
 //!     attaches behavior to their prose. The hub of links after a chapter's main text comes from
 //!     `src/apps/prerender/content/hub.rs`.
+//!   - `notebook/` is the notebook, and the highlights on the pages that the reader marks.
 //!   - `practice/` has the short check, topics, the study plan, flashcards, problems, and drills.
 //!   - `interviews/` is the mock design interview.
 //!   - `groups/` shows, edits, and presents a study group's meetings.
@@ -47,6 +48,7 @@ pub mod frame;
 pub mod groups;
 pub mod home;
 pub mod interviews;
+pub mod notebook;
 pub mod practice;
 pub mod reading;
 pub mod saved;

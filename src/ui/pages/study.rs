@@ -9,6 +9,8 @@ use leptos::task::spawn_local;
 
 use crate::groups::GroupPage;
 use crate::interviews::InterviewPage;
+use crate::notebook::NotebookPage;
+use crate::notebook::highlights::{self, Demand};
 use crate::practice::check::CheckPage;
 use crate::practice::drill::QuestionDrillPage;
 use crate::practice::flashcards::FlashcardsPage;
@@ -45,13 +47,15 @@ pub enum StudyRoute {
     Interview,
     /// Study group meetings.
     Group,
+    /// The notebook.
+    Notebook,
     /// Export and import.
     YourData,
 }
 
 impl StudyRoute {
     /// Every such page.
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 11] = [
         Self::Practice,
         Self::Check,
         Self::Plan,
@@ -61,6 +65,7 @@ impl StudyRoute {
         Self::Flashcards,
         Self::Interview,
         Self::Group,
+        Self::Notebook,
         Self::YourData,
     ];
 
@@ -77,6 +82,7 @@ impl StudyRoute {
             Self::Flashcards => Route::Flashcards,
             Self::Interview => Route::Interview,
             Self::Group => Route::Group,
+            Self::Notebook => Route::Notebook,
             Self::YourData => Route::YourData,
         }
     }
@@ -101,6 +107,7 @@ impl StudyRoute {
             Self::Flashcards => || FlashcardsPage().into_any(),
             Self::Interview => || InterviewPage().into_any(),
             Self::Group => || GroupPage().into_any(),
+            Self::Notebook => || NotebookPage().into_any(),
             Self::YourData => || YourDataPage().into_any(),
         }
     }
@@ -119,6 +126,9 @@ pub const MIGRATE: Migrator = migration::start;
 /// The entry point of the chunk that every page loads for a reader who has a plan or a group.
 pub const PUBLISH_NEXT_TASK: Publisher = crate::frame::next_task::publish;
 
+/// The entry point of the chunk that shows and edits highlights.
+pub const HIGHLIGHTS: Renderer = highlights::view;
+
 /// Resolves to a chunk's entry point, or to `None` if the chunk fails to load.
 pub type Loading<T> = Pin<Box<dyn Future<Output = Option<T>>>>;
 
@@ -129,6 +139,8 @@ pub struct Loaders {
     pub page: fn(StudyRoute) -> Loading<Renderer>,
     /// Loads [`PUBLISH_NEXT_TASK`].
     pub next_task: fn() -> Loading<Publisher>,
+    /// Loads [`HIGHLIGHTS`].
+    pub highlights: fn() -> Loading<Renderer>,
     /// Loads [`MIGRATE`].
     pub migration: fn() -> Loading<Migrator>,
 }
@@ -172,6 +184,7 @@ impl StudyPages {
         load: Loaders {
             page: |route| Box::pin(async move { Some(route.renderer()) }),
             next_task: || Box::pin(async { Some(PUBLISH_NEXT_TASK) }),
+            highlights: || Box::pin(async { Some(HIGHLIGHTS) }),
             migration: || Box::pin(async { Some(MIGRATE) }),
         },
     };
@@ -245,4 +258,28 @@ pub(crate) fn offer_next_task() {
             }
         });
     });
+}
+
+/// Renders the highlights and their controls, once the reader has a use for them.
+pub(crate) fn offer_highlights() -> impl IntoView {
+    let load = expect_context::<StudyPages>().load.highlights;
+    let demand = Demand::watch();
+    let renderer = RwSignal::new(None::<Renderer>);
+
+    // After a failure, the next selection retries.
+    Effect::new(move |_| {
+        if demand.is_needed.get() && renderer.read_untracked().is_none() {
+            spawn_local(async move {
+                let loaded = load().await;
+                if loaded.is_some() && renderer.try_with_untracked(Option::is_none) == Some(true) {
+                    renderer.set(loaded);
+                }
+            });
+        }
+    });
+
+    move || {
+        provide_context(demand);
+        renderer.get().map(untrack)
+    }
 }

@@ -344,11 +344,11 @@ fn lab_opens_default_run_and_offers_last_run() {
         lab.wait_until("the last run is open", &format!("{delay} === '9'")).await;
         lab.wait_until("the last-run button is hidden", &format!("!{offered}")).await;
 
-        session.open(DATA_PAGE).await;
-        session.wait_for_text(".your-data th a[href^='lab/']", "Clock skew").await;
-        session.click(".your-data th a[href^='lab/']").await;
+        session.open("/notebook/").await;
+        session.wait_for_text(".latest-work a", "Clock skew").await;
+        session.click(".latest-work a").await;
         let is_open = "document.querySelector('.lab-page [data-parameter=delay]')?.value === '9'";
-        session.wait_until("the list of saved data opens the run too", is_open).await;
+        session.wait_until("the notebook opens the run too", is_open).await;
     });
 }
 

@@ -17,6 +17,23 @@ const EXPORT: &str = include_str!("../../fixtures/format-1/export.json");
 const LINKS: &str = include_str!("../../fixtures/format-1/links.json");
 const SEEN: &str = include_str!("../../fixtures/format-1/seen.json");
 
+/// What a page of the release showed and today's doesn't, by the page's name and a part of the text.
+const SHOWN_DIFFERENTLY: [(&str, &str); 8] = [
+    // Format 2 counts its records differently, and the last runs are in the notebook.
+    ("your-data", "plan settings"),
+    ("your-data", "Quorums"),
+    // A design's requests come from running it.
+    ("design", "🎟: "),
+    // A quiz in Replication was missed and then answered on one day, which no longer clears a miss.
+    ("home", "Optimistic concurrency control"),
+    ("home", "part of a mock interview"),
+    ("practice", "4 of 4 right"),
+    // This line is reworded.
+    ("practice", "too few answers"),
+    // That person is the reader.
+    ("meeting", "from 1 person"),
+];
+
 /// A script that stops the clock at the time of `seen.json`.
 const STOP_CLOCK: &str = "Date.now = () => Date.parse('2026-12-15T12:00:00Z');";
 
@@ -53,9 +70,10 @@ fn each_page_shows_what_the_release_showed() {
             for selector in strings("click") {
                 session.click(selector.as_str().unwrap()).await;
             }
-            // Format 2 counts its records differently, and a design's requests come from running it.
             let is_stored = |text: &&Value| {
-                !["plan settings", "🎟: "].iter().any(|part| text.to_string().contains(part))
+                let is_it =
+                    |(on, part): &(&str, &str)| on == name && text.to_string().contains(part);
+                !SHOWN_DIFFERENTLY.iter().any(is_it)
             };
             for text in strings("texts").filter(is_stored) {
                 let is_shown = format!("document.querySelector('main').innerText.includes({text})");
@@ -70,6 +88,11 @@ fn each_page_shows_what_the_release_showed() {
             }
             assert_eq!(session.eval(STORED_DOCUMENT).await, json!(null), "{name}");
         }
+
+        session.open("/notebook/").await;
+        session.wait_for_text(".latest-work", "Quorums 17 hours ago").await;
+        session.click(".tabs [href$=interviews]").await;
+        session.wait_for_text(".notebook-list", " mid-level points").await;
     });
 }
 

@@ -43,6 +43,7 @@ mod migration;
 mod mock_interview;
 mod navigation;
 mod no_javascript;
+pub mod notebook;
 mod out_of_date;
 pub mod practice;
 mod problems;

@@ -7,7 +7,7 @@ use crate::support::{lab, site};
 
 /// The pages that are the only one of their kind, one lesson, one design challenge, one worked
 /// design, and one experiment.
-const SINGLETON_PAGES: [&str; 25] = [
+const SINGLETON_PAGES: [&str; 26] = [
     "/",
     "/glossary/",
     "/questions/",
@@ -30,6 +30,7 @@ const SINGLETON_PAGES: [&str; 25] = [
     "/design/ticket-sale/",
     "/walkthrough/ticket-sale/",
     "/experiment/postgres-standby/",
+    "/notebook/",
     "/your-data/",
     "/offline/",
     "/about/",

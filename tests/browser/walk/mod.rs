@@ -15,6 +15,7 @@ use std::ops::Range;
 use hb_labs::LABS;
 use hb_theory::Random;
 
+use crate::journeys::notebook::some_notebook;
 use crate::support::session::{Session, browser};
 use crate::support::site;
 use reader::Reader;
@@ -56,6 +57,10 @@ impl Ground {
     fn with_progress(self) -> Self {
         Self { progress: Some(SOME_PROGRESS), ..self }
     }
+
+    fn with_notebook(self) -> Self {
+        Self { progress: Some(some_notebook().leak()), ..self }
+    }
 }
 
 /// Defines a test that walks on each ground.
@@ -87,6 +92,7 @@ walks! {
     question_drill: Ground::page("drill/"),
     mock_interview: Ground::page("interview/"),
     study_group: Ground::page("group/"),
+    notebook: Ground::page("notebook/").with_notebook(),
     your_data: Ground::page("your-data/").with_progress(),
 }
 

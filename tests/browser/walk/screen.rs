@@ -15,7 +15,7 @@ const MAY_DIFFER: [&str; 9] = [
     // during a question, it could give away the answer.
     ".lab-change-summary, .lab-changes, .lab-setup",
     // It offers the run from before this visit, and coming back is another visit.
-    ".last-run",
+    ".last-run, .last-run-offer",
     // A closer look at a result, which one click opens again.
     ".traced-request, .code-log",
     // Leaving cancels the question.

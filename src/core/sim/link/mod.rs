@@ -71,7 +71,12 @@ impl Decoded {
 /// Encodes a run with a note: `…;note=look%20at%20n2;at=end`. Equivalent to [`encode`] if the
 /// note is empty.
 pub fn encode_with_note(run: &Run, note: &str) -> String {
-    with_field(&encode(run), "note", &note::escape(&sanitize_note(note)))
+    with_note(&encode(run), note)
+}
+
+/// Adds a note to a link that has none.
+pub fn with_note(link: &str, note: &str) -> String {
+    with_field(link, "note", &note::escape(&sanitize_note(note)))
 }
 
 /// Adds `key=value` to a link, keeping `at` last. An empty value is omitted.

@@ -11,6 +11,7 @@ use super::saved_plans::{PLANS, SavedPlan};
 use super::{GroupPlan, Meeting};
 use crate::document::limits::{is_note, is_url_text};
 use crate::document::{CURRENT, Table, child_key, hash, split_key};
+use crate::notebook::Entry;
 use crate::{Document, Grade};
 use hb_book::Courses;
 use hb_route::Activity;
@@ -48,6 +49,9 @@ pub struct Participant {
     /// Their encoded designs, keyed by challenge ID.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub designs: BTreeMap<String, String>,
+    /// The notes and runs that they chose to send.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub notebook: Vec<Entry>,
 }
 
 /// A participant's response to a question.
@@ -137,6 +141,8 @@ impl Document {
         let design =
             |challenge: &String| Some((challenge.clone(), self.design(challenge)?.to_owned()));
 
+        let chosen = self.entries_for(&meeting.key).filter(|(_, is_sent)| *is_sent);
+
         let sent = |id: &String| RESPONSES.get(self, &child_key(&meeting.key, id));
         let known = MY_ID.get(self, CURRENT).and_then(sent).and_then(|last| last.former_id.clone());
         let from_name = Some(id_from_name(&self.my_name())).filter(|id| sent(id).is_some());
@@ -148,6 +154,7 @@ impl Document {
             done,
             answers: meeting.questions.iter().filter_map(answer).collect(),
             designs: meeting.challenge.iter().filter_map(design).collect(),
+            notebook: chosen.map(|(entry, _)| entry.clone()).collect(),
         }
     }
 
@@ -259,6 +266,7 @@ impl Participant {
         !self.name.is_empty()
             && texts.chain([&self.name]).all(|text| is_note(text))
             && self.designs.values().all(|design| is_url_text(design))
+            && self.notebook.iter().all(Entry::is_valid)
     }
 
     /// Returns their grade for a question.

@@ -244,7 +244,7 @@ impl<'a> Attempt<'a> {
     }
 
     /// Iterates over what the reader typed, by the name of its field. A unit is only chosen.
-    pub(crate) fn typed_notes(&self) -> impl Iterator<Item = (&'a str, &'a str)> + use<'a> {
+    pub fn typed_notes(&self) -> impl Iterator<Item = (&'a str, &'a str)> + use<'a> {
         let notes = NOTES.children(self.doc, &self.id.to_string());
         let typed =
             notes.filter(|(name, note)| !name.starts_with("unit-") && !note.value.is_empty());

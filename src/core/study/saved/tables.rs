@@ -17,6 +17,7 @@ use crate::interviews::clock::{ABSENCES, CLOCKS};
 use crate::interviews::drawing::DRAWINGS;
 use crate::interviews::grades::RECORDED;
 use crate::interviews::scorecard::SCORECARDS;
+use crate::notebook::{ENTRIES, TO_SEND};
 use crate::practice::check::{CHECK_CARDS, CHECKED_CARD};
 use crate::practice::goal::{CALENDAR_DAYS, GOAL, PRACTICE_LEVEL, SWAPS};
 use crate::practice::problems::WRITTEN_ANSWERS;
@@ -54,6 +55,8 @@ pub(super) const KINDS: &[Kind] = &[
     minor("section mark", &[&SECTIONS]),
     minor("chapter mark", &[&CHAPTERS]),
     minor("lab run", &[&LAST_RUNS]),
+    major("notebook item", &[&ENTRIES]),
+    minor("meeting attachment", &[&TO_SEND]),
     major("design", &[&DESIGNS, &SPARE_DESIGNS]),
     minor("finished task", &[&CHECK_MARKS, &LESSONS, &SOLVED, &PASSED_STAGES, &PASSED_CODE]),
     minor("answer", &[&PREDICTIONS, &SELF_CHECKS, &KNOWN_AT_SIGHT]),

@@ -16,6 +16,7 @@ use crate::groups::responses::MY_ANSWERS;
 use crate::groups::saved_plans::PLANS;
 use crate::interviews::AttemptId;
 use crate::interviews::attempt::{BUILT_DESIGNS, NOTES};
+use crate::notebook::ENTRIES;
 use crate::practice::problems::WRITTEN_ANSWERS;
 use crate::reading::code::CODE;
 use crate::reading::designs::DESIGNS;
@@ -37,6 +38,8 @@ pub enum Writing {
     Exercise(String),
     /// The course or the single meeting with this ID, with the leader's edits.
     Group(String),
+    /// The note or the title of the notebook's entry with this ID.
+    Note(String),
 }
 
 /// One nonempty part of a piece of writing.
@@ -167,12 +170,13 @@ fn writing_of(key: &str) -> Option<Writing> {
     }
 
     type FromId = fn(String) -> Writing;
-    let kinds: [(_, FromId); 5] = [
+    let kinds: [(_, FromId); 6] = [
         (CODE.name, Writing::Code),
         (DESIGNS.name, Writing::Design),
         (MY_ANSWERS.name, Writing::Answer),
         (WRITTEN_ANSWERS.name, Writing::Exercise),
         (PLANS.name, Writing::Group),
+        (ENTRIES.name, Writing::Note),
     ];
     kinds.into_iter().find(|(name, _)| *name == table).map(|(_, writing)| writing(id.to_owned()))
 }
@@ -187,6 +191,7 @@ impl Writing {
             Self::Interview(attempt) => self.title_with(&words(&attempt.problem)),
             Self::Exercise(key) => self.title_with(&words(key.trim_start_matches(EXERCISE_PREFIX))),
             Self::Group(id) => self.title_with(id),
+            Self::Note(id) => self.title_with(&words(id.split('/').nth(1).unwrap_or(id))),
         }
     }
 
@@ -200,6 +205,7 @@ impl Writing {
             Self::Answer(_) => "Answer",
             Self::Exercise(_) => "Problem",
             Self::Group(_) => "Study group",
+            Self::Note(_) => "Notebook",
         };
         format!("{kind}: {subject}")
     }
@@ -217,6 +223,10 @@ impl Writing {
             Self::Design(challenge) => one(&DESIGNS, challenge, Passage::Design),
             Self::Answer(question) => one(&MY_ANSWERS, question, Passage::Text),
             Self::Exercise(key) => one(&WRITTEN_ANSWERS, key, Passage::Text),
+            Self::Note(id) => {
+                let text = source.entry(id).map(|entry| Passage::Text(entry.text.clone()));
+                (source.only(&child_key(ENTRIES.name, id)), Vec::from_iter(text))
+            }
             Self::Interview(id) => {
                 let records = source.filter(|key, _| attempt_of(key).as_ref() == Some(id));
                 (records, interview_passages(source, id))

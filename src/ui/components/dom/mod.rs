@@ -14,6 +14,7 @@ pub mod events;
 pub mod files;
 pub mod focus;
 pub mod fullscreen;
+pub mod highlight;
 pub mod history_entry;
 pub mod lazy_layout;
 pub mod measure;

@@ -39,9 +39,21 @@ pub fn on_intersection(element: &Element, margin: &str, callback: impl Fn(bool) 
 pub fn on_attribute_change(element: &Element, attribute: &str, callback: impl Fn() + 'static) {
     let options = MutationObserverInit::new();
     options.set_attribute_filter(&js_sys::Array::of1(&attribute.into()));
+    on_mutation(element, &options, callback);
+}
+
+/// Calls `callback` whenever a node is added or removed anywhere in `element`.
+pub fn on_descendant_change(element: &Element, callback: impl Fn() + 'static) {
+    let options = MutationObserverInit::new();
+    options.set_child_list(true);
+    options.set_subtree(true);
+    on_mutation(element, &options, callback);
+}
+
+fn on_mutation(element: &Element, options: &MutationObserverInit, callback: impl Fn() + 'static) {
     let callback = move |_: JsValue| callback();
     if let Some(observer) = scoped(MutationObserver::new, MutationObserver::disconnect, callback) {
-        let _ = observer.observe_with_options(element, &options);
+        let _ = observer.observe_with_options(element, options);
     }
 }
 

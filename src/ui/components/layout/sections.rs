@@ -15,7 +15,7 @@ use crate::kit::icon::Icon;
 use crate::panels::analysis;
 use crate::panels::event_log::EventLog;
 use crate::panels::guide::{Guide, TaskList};
-use crate::panels::last_run::LastRunButton;
+use crate::panels::last_run::LastRun;
 use crate::panels::validation::ValidationTable;
 use crate::player::playback::Playback;
 use crate::player::saved_run;
@@ -77,6 +77,7 @@ impl Sections {
         guide: Guide,
         marks: Memo<Vec<Mark>>,
         caption: AnyView,
+        last_run: LastRun,
     ) -> impl IntoView {
         let playback = guide.playback;
         let is_open = move |section| self.open.get() == Some(section);
@@ -91,7 +92,7 @@ impl Sections {
                 <Parameters playback />
                 <FaultPalette playback targets=Targets::new(playback) />
             </Show>
-            <LastRunButton playback />
+            {last_run.button()}
         };
         let events = view! {
             <Show when=move || is_open(Section::Events)>

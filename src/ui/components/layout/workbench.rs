@@ -24,6 +24,7 @@ use crate::panels::guide::{
     Assumptions, Guide, Instructions, OwnRunButton, ScenarioMenu, TaskStatus,
 };
 use crate::panels::invariant_list::InvariantList;
+use crate::panels::last_run::LastRun;
 use crate::panels::presenter::PresenterTools;
 use crate::panels::share::{Note, Notices};
 use crate::player::announcer::Announcer;
@@ -62,6 +63,7 @@ pub(super) fn Workbench(
     let stage = Stage::new(playback, visualizations);
     let controls = MainControls::track(guide, stage);
     let sections = Sections::new();
+    let last_run = LastRun::start(playback);
     let changes = Changes::new(guide, controls, sections);
 
     let lesson = move || {
@@ -136,7 +138,9 @@ pub(super) fn Workbench(
                         <Assumptions guide />
                     </div> {stage.hint()}
                 </HydrationBoundary>
-                <HydrationBoundary>{sections.view(guide, marks, caption)}</HydrationBoundary>
+                <HydrationBoundary>
+                    {sections.view(guide, marks, caption, last_run)}
+                </HydrationBoundary>
             </div>
             <div class="lab-card">
                 <div class="lab-headline">
@@ -148,6 +152,7 @@ pub(super) fn Workbench(
                     <HydrationBoundary>{stage.view()} {stage.hint()}</HydrationBoundary>
                     <HydrationBoundary>
                         <SelectionMenu playback />
+                        {last_run.offer()}
                     </HydrationBoundary>
                     <HydrationBoundary>{player()}</HydrationBoundary>
                 </div>

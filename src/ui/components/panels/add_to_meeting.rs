@@ -13,6 +13,8 @@ use hb_study::groups::{Addition, GroupPlan, Meeting, ReaderClock, Refusal};
 enum Outcome {
     /// It's on the agenda of the meeting with this key, in the plan at this URL.
     Added { meeting: String, url: String },
+    /// It will go with the reader's answers for the meeting with this key, in the plan at this URL.
+    Attached { meeting: String, url: String },
     /// It isn't, for this reason.
     Refused(String),
 }
@@ -34,7 +36,10 @@ pub fn button(is_open: RwSignal<bool>, class: &'static str) -> AnyView {
 }
 
 /// Asks which meeting to add something to. `addition` returns it, unless a link can't hold it.
-pub fn form(addition: Callback<(), Option<Addition>>) -> AnyView {
+///
+/// If it's the notebook's `entry` with that ID, and the reader doesn't lead the meeting, it goes
+/// with their answers instead.
+pub fn form(addition: Callback<(), Option<Addition>>, entry: Option<String>) -> AnyView {
     let choices = Memo::new(move |_| {
         let clock = clock::reader_clock_untracked();
         let coming = study_store::with(|doc| doc.coming_meetings(&clock));
@@ -61,6 +66,17 @@ pub fn form(addition: Callback<(), Option<Addition>>) -> AnyView {
     let menu = NodeRef::<Select>::new();
     Effect::new(move |_| menu.get().map(|menu| focus::move_to(&menu)));
 
+    let as_member = Memo::new(move |_| {
+        let entry = entry.clone()?;
+        study_store::with(|doc| {
+            let (plan, _) = doc.find_meeting(&chosen.read())?;
+            (!doc.leads(&plan)).then(|| (entry, plan.url()))
+        })
+    });
+    let label = move || {
+        if as_member.read().is_some() { "Send it with my answers" } else { "Add to its agenda" }
+    };
+
     let outcome = RwSignal::new(None);
     let choose = move |event| {
         chosen.set(event_target_value(&event));
@@ -68,6 +84,12 @@ pub fn form(addition: Callback<(), Option<Addition>>) -> AnyView {
     };
     let submit = move |event: SubmitEvent| {
         event.prevent_default();
+        if let Some((entry, url)) = as_member.get_untracked() {
+            let meeting = chosen.get_untracked();
+            study_store::update(|doc, now| doc.set_sent(&meeting, &entry, true, now));
+            return outcome.set(Some(Outcome::Attached { meeting, url }));
+        }
+
         let addition = addition.run(()).ok_or(Refusal::LinkTooLong);
         outcome.set(Some(match addition.and_then(|item| add(&chosen.get_untracked(), item)) {
             Ok((plan, meeting)) => {
@@ -87,7 +109,7 @@ pub fn form(addition: Callback<(), Option<Addition>>) -> AnyView {
                 </select>
             </label>
             <button type="submit" data-command="add-to-agenda" data-press="once">
-                "Add to its agenda"
+                {label}
             </button>
             <p role="status">{move || outcome.get().map(outcome_view)}</p>
         </form>
@@ -119,14 +141,18 @@ fn add(key: &str, addition: Addition) -> Result<(GroupPlan, String), Refusal> {
 }
 
 fn outcome_view(outcome: Outcome) -> AnyView {
-    match outcome {
-        Outcome::Refused(reason) => reason.into_any(),
-        Outcome::Added { meeting, url } => view! {
-            "Added. Members need its new link. "
-            <a href=url on:click=move |_| groups::choose_meeting(&meeting)>
-                "Open the meeting"
-            </a>
+    let (message, meeting, url) = match outcome {
+        Outcome::Refused(reason) => return reason.into_any(),
+        Outcome::Added { meeting, url } => ("Added. Members need its new link. ", meeting, url),
+        Outcome::Attached { meeting, url } => {
+            ("It will be included when you send your answers. ", meeting, url)
         }
-        .into_any(),
+    };
+    view! {
+        {message}
+        <a href=url on:click=move |_| groups::choose_meeting(&meeting)>
+            "Open the meeting"
+        </a>
     }
+    .into_any()
 }

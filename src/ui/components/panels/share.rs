@@ -13,12 +13,14 @@ use crate::dom::clipboard::{self, Outcome};
 use crate::dom::{address, focus};
 use crate::kit::fold::Fold;
 use crate::player::playback::Playback;
+use crate::site::notebook::SaveToNotebook;
 use crate::site::qr_code;
 use crate::site::run_url::{FRAGMENT_PREFIX, WatchMode, extract_run};
 use crate::widgets::visualizations::Stage;
 use hb_route::Route;
 use hb_sim::{Lab, Micros, link};
 use hb_study::groups::{Addition, Demo};
+use hb_study::notebook::Subject;
 
 /// How long the copy confirmation is shown. It expires so that the next copy is noticeable too.
 const CONFIRMATION_DURATION: Duration = Duration::from_secs(4);
@@ -153,6 +155,16 @@ pub(super) fn ShareLink(playback: Playback, stage: Stage) -> impl IntoView {
         Some(site) => embed_code.copy(embed_html(&site, playback.lab, &fragment(playback))),
         None => playback.reject("Couldn’t find this site’s address for the embed code."),
     };
+    let notebook = SaveToNotebook::default();
+    let save = move |_| {
+        let run = fragment_with_note(playback, "").strip_prefix(FRAGMENT_PREFIX).map(str::to_owned);
+        notebook.save(run.map(Subject::Run), &playback.note.get_untracked());
+    };
+    Effect::new(move |_| {
+        playback.note.track();
+        playback.history_handle.with(|_| notebook.reset());
+    });
+
     let is_adding = RwSignal::new(false);
     let demo = Callback::new(move |()| {
         Demo::from_run(&extract_run(&group_url(playback, active))?).map(Addition::Demo)
@@ -172,8 +184,8 @@ pub(super) fn ShareLink(playback: Playback, stage: Stage) -> impl IntoView {
             type="text"
             data-command="note"
             maxlength=link::MAX_NOTE_LEN.to_string()
-            aria-label="A question or a note, shown to anyone who opens the link"
-            placeholder="Add a question or a note (optional)"
+            aria-label="A title or a question, shown to anyone who opens the link"
+            placeholder="A title or a question (optional)"
             prop:value=note_text
             on:input=set_note
         />
@@ -188,8 +200,14 @@ pub(super) fn ShareLink(playback: Playback, stage: Stage) -> impl IntoView {
             </button>
             {picture.copy_button()}
         </div>
-        <div class="row">{add_to_meeting::button(is_adding, "")}</div>
-        {move || is_adding.get().then(|| untrack(|| add_to_meeting::form(demo)))}
+        <div class="row">
+            <button type="button" data-command="save-to-notebook" on:click=save>
+                "Save to notebook"
+            </button>
+            {add_to_meeting::button(is_adding, "")}
+        </div>
+        {notebook.status()}
+        {move || is_adding.get().then(|| untrack(|| add_to_meeting::form(demo, None)))}
         <CopyStatus copied />
         {picture.downloads()}
         <Fold class="share-code" summary=|| "Show a QR code">

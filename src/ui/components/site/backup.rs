@@ -5,13 +5,19 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use wasm_bindgen_futures::JsFuture;
 
+use super::navigation::Navigation;
 use super::{clock, drawings, study_store};
-use crate::dom::download;
-use crate::dom::tab;
+use crate::dom::{download, storage, tab};
+use crate::kit::icon::Icon;
 use hb_study::Document;
 
 /// The session storage key that records that this tab has requested persistent storage.
 const REQUESTED_KEY: &str = "persistence-requested";
+
+/// The local storage key that records that the reader has seen the [`BackupReminder`].
+const REMINDED_KEY: &str = "happens-before.backup-reminded";
+/// How long after a write the reader is taken to be on the page where they wrote, in milliseconds.
+const JUST_WRITTEN_MS: u64 = 10_000;
 
 /// Context: whether there is progress that the browser may evict.
 #[derive(Clone, Copy)]
@@ -83,6 +89,42 @@ pub fn BackupAdvice(
                 </div>
             }
         })
+    }
+}
+
+/// Shows the [`BackupAdvice`] once in this browser, when the reader has just written in their
+/// notebook. It stays until they dismiss it or leave the page.
+#[component]
+pub fn BackupReminder() -> impl IntoView {
+    let IsEvictable(is_evictable) = expect_context();
+    let navigation = expect_context::<Navigation>();
+    let is_shown = RwSignal::new(false);
+
+    Effect::new(move |_| navigation.page_count.with(|_| is_shown.set(false)));
+    Effect::new(move |_| {
+        let saved_at = study_store::with(Document::notebook_saved_at);
+        let is_fresh = saved_at.is_some_and(|at| clock::now().abs_diff(at) < JUST_WRITTEN_MS);
+        let is_due = is_fresh && !document().hidden() && storage::read(REMINDED_KEY).is_none();
+        if is_evictable.get() && is_due {
+            study_store::save_setting(REMINDED_KEY, Some("yes"));
+            is_shown.set(true);
+        }
+    });
+
+    view! {
+        <Show when=move || is_shown.get()>
+            <aside class="backup-reminder floating" aria-label="Backup">
+                <BackupAdvice />
+                <button
+                    type="button"
+                    class="quiet"
+                    data-command="dismiss-backup"
+                    data-icon=Icon::Cross.name()
+                    aria-label="Dismiss"
+                    on:click=move |_| is_shown.set(false)
+                ></button>
+            </aside>
+        </Show>
     }
 }
 

@@ -12,6 +12,7 @@ pub mod lab_loader;
 pub mod load_status;
 pub mod navigation;
 pub mod next_activity;
+pub mod notebook;
 pub mod qr_code;
 pub mod run_url;
 pub mod storage_notice;

@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 
 use super::search::Search;
 use crate::reading::interactive::labs_in;
-use crate::shared::head::YOUR_DATA_TITLE;
+use crate::shared::head::{NOTEBOOK_TITLE, YOUR_DATA_TITLE};
 use crate::shared::library::Library;
 use crate::shared::site_section::SiteSection;
 use crate::shared::text;
@@ -51,6 +51,15 @@ pub fn Header(
         others.map(|section| link(section, class)).collect_view()
     };
 
+    let notebook = move |class: Option<&'static str>| {
+        let aria_current = move || Route::Notebook.is_end_of(&path.read()).then_some("true");
+        view! {
+            <a href=Route::Notebook.url() class=class aria-current=aria_current>
+                {NOTEBOOK_TITLE}
+            </a>
+        }
+    };
+
     let menu = NodeRef::<Details>::new();
     dismiss_on_request(menu);
     let close = move |_| {
@@ -75,11 +84,14 @@ pub fn Header(
                             <span class="narrow-only">"Menu"</span>
                         </summary>
                         <div class="menu-panel floating" on:click=close>
-                            <div class="menu-sections narrow-only">{links(None)}</div>
+                            <div class="menu-sections narrow-only">
+                                {links(None)} {notebook(None)}
+                            </div>
                             <div inner_html=contents_html()></div>
                         </div>
                     </details>
                     {links(Some("wide-only"))}
+                    {notebook(Some("wide-only notebook-link"))}
                 </nav>
                 <Search />
                 <ThemeButton />
@@ -230,6 +242,9 @@ pub fn Footer() -> impl IntoView {
         <footer class="site-footer nav-links note">
             <nav class="footer-reference" aria-label="Reference" inner_html=reference></nav>
             <ul class="link-row">
+                <li>
+                    <a href=Route::Notebook.url()>{NOTEBOOK_TITLE}</a>
+                </li>
                 <li>
                     <a href=Route::YourData.url()>{YOUR_DATA_TITLE}</a>
                 </li>

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 
+use super::sent_entries;
 use hb_book::Courses;
 use hb_components::dom::{download, url_codec};
 use hb_components::panels::share::{CopyState, CopyStatus};
@@ -33,6 +34,7 @@ pub fn ExportResponses(meeting: Meeting, courses: StoredValue<Arc<Courses>>) -> 
                  automatically. If your leader collects answers, send them the link or the file \
                  before the meeting. Sending again replaces what you sent."
             </p>
+            {sent_entries::chosen(&meeting.read_value().key)}
             <label class="field">
                 <span>"Your name, as the group will see it"</span>
                 <input

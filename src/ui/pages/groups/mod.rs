@@ -23,6 +23,7 @@ mod rearrange;
 mod reschedule;
 mod responses;
 mod round;
+mod sent_entries;
 mod slides;
 mod slideshow;
 mod speaker;

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use super::import::ImportForm;
+use super::sent_entries;
 use super::state::Group;
 use crate::shared::challenges::challenge_title;
 use crate::shared::grades::grade_label;
@@ -42,6 +43,7 @@ pub fn GroupResponses(group: Group, meeting: Meeting) -> impl IntoView {
             view! {
                 {progress_table(&meeting, &participants, removed)}
                 {designs(&meeting, &participants)}
+                {sent_entries::received(&participants)}
                 {weak_questions(&meeting, &participants)}
             }
         })

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use leptos::html::{Details, Div, Nav};
 use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
+use maud::html;
 
 use super::interactive::{InteractiveBlocks, copy_listing};
 use super::position::{ResumeBanner, track_reading};
@@ -14,6 +15,7 @@ use crate::shared::head::{self, DESIGNS_TITLE};
 use crate::shared::library::{Library, LoadState, PageContent, take_initial};
 use crate::shared::markup::HtmlBlock;
 use crate::shared::not_found::NotFoundPage;
+use crate::shared::notebook_entry::add_note_button;
 use crate::shared::{report, text};
 use hb_book::{Chapter, ChapterCard, Prerequisite};
 use hb_components::dom::{events, focus, preferences, query, viewport};
@@ -191,7 +193,8 @@ pub fn Outline(
     items: String,
 ) -> impl IntoView {
     let list = NodeRef::<Details>::new();
-    let items = format!("{items}<li>{}</li>", report::button("").into_string());
+    let items =
+        items + &html! { li { (add_note_button()) } li { (report::button("")) } }.into_string();
     // Beside the text, it covers nothing.
     let covers_text = || viewport::window_size().0 < SIDE_OUTLINE_WIDTH;
     let close = move |event: leptos::ev::MouseEvent| {

@@ -14,18 +14,17 @@ use leptos::task::spawn_local;
 
 use crate::shared::head::{YOUR_DATA_TITLE, page_title};
 use crate::shared::library::Library;
-use hb_book::{ChapterCard, Contents};
+use hb_book::ChapterCard;
 use hb_components::dom::{focus, query, storage};
 use hb_components::site::backup::{self, BackupAdvice, download};
 use hb_components::site::navigation::notify_when_ready;
-use hb_components::site::run_url::FRAGMENT_PREFIX;
 use hb_components::site::{clock, drawings, study_store};
 use hb_components::widgets::data_table::DataTable;
 use hb_route::Route;
 use hb_study::reading::parse_position;
 use hb_study::saved::RECORD_PREFIX;
 use hb_study::time::format_datetime;
-use hb_study::{Document, ParsedDocument, Saved, parse_document};
+use hb_study::{Document, ParsedDocument, parse_document};
 use hb_theory::prose;
 
 const CANNOT_BACK_UP: &str = "Some of your saved data is corrupted, and this browser has no room \
@@ -54,7 +53,10 @@ pub fn YourDataPage() -> impl IntoView {
                 <h2>"Your progress"</h2>
                 <DataSummary />
                 <ChapterTable />
-                <LabTable />
+                <p>
+                    "Your notes, runs, designs, and mock interviews are in the "
+                    <a href=Route::Notebook.url()>"notebook"</a> "."
+                </p>
                 <section class="card">
                     <h2>"Export and import"</h2>
                     <p>
@@ -197,45 +199,6 @@ fn humanize(id: &str) -> String {
     let mut chars = text.chars();
     let first = chars.next().map(|first| first.to_ascii_uppercase());
     first.into_iter().chain(chars).collect()
-}
-
-/// A table with a link to the last run in each lab.
-#[component]
-fn LabTable() -> impl IntoView {
-    let contents = expect_context::<Library>().contents;
-    let rows = move || {
-        let rows: Vec<_> = study_store::with(|doc| {
-            doc.last_runs().map(|(lab, run)| lab_row(&contents, lab, &run)).collect()
-        });
-
-        (!rows.is_empty()).then(|| {
-            view! {
-                <DataTable label="Last runs, by lab" columns=&["Last run", "When"]>
-                    {rows}
-                </DataTable>
-            }
-        })
-    };
-    view! { <div>{rows}</div> }
-}
-
-fn lab_row(contents: &Contents, lab: &str, run: &Saved<'_, str>) -> impl IntoView + use<> {
-    // Progress from a newer release may refer to labs that this one lacks.
-    let name = match contents.labs.iter().find(|card| card.slug == lab) {
-        Some(card) => {
-            let url = format!("{}#{FRAGMENT_PREFIX}{}", Route::Lab(lab), run.value);
-            view! { <a href=url>{card.title.clone()}</a> }.into_any()
-        }
-        None => humanize(lab).into_any(),
-    };
-    let saved_at = run.at;
-
-    view! {
-        <tr>
-            <th scope="row">{name}</th>
-            <td>{move || clock::age(saved_at)}</td>
-        </tr>
-    }
 }
 
 /// The controls for exporting a file or a link, and for importing a file.

@@ -41,11 +41,15 @@ pub fn markup_text(markup: &Markup) -> String {
     text().unwrap_or_default().trim().to_owned()
 }
 
+/// Returns a `<math>` element as one line of text.
+pub fn formula_text(formula: &Element) -> String {
+    plain_text(formula).split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
 /// Replaces the formulas in a detached element with text, and returns all of its text.
 fn readable_text(element: &HtmlElement) -> Option<String> {
     for formula in query::all_in(element, "math") {
-        let text = plain_text(&formula).split_whitespace().collect::<Vec<_>>().join(" ");
-        formula.replace_with_with_str_1(&text).ok()?;
+        formula.replace_with_with_str_1(&formula_text(&formula)).ok()?;
     }
 
     // Only an element that is laid out has the text that the browser would have copied.

@@ -28,6 +28,8 @@ pub const QUESTIONS_TITLE: &str = "Questions";
 pub const DESIGNS_TITLE: &str = "Designs";
 /// The title of the page for the reader's saved data.
 pub const YOUR_DATA_TITLE: &str = "Your data";
+/// The title of the notebook.
+pub const NOTEBOOK_TITLE: &str = "Notebook";
 /// The title of the page for the ways to download or print the book.
 pub const OFFLINE_TITLE: &str = "Download or print";
 
@@ -141,6 +143,11 @@ fn fixed_pages(contents: &Contents) -> Vec<PageMeta> {
             Route::About,
             page_title("About"),
             "How the labs are tested, how to share a run, and how to host the book.",
+        ),
+        page(
+            Route::Notebook,
+            page_title(NOTEBOOK_TITLE),
+            "Your highlights, notes, saved runs, designs, and mock interviews, kept in this browser.",
         ),
         page(
             Route::YourData,

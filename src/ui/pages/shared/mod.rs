@@ -17,6 +17,7 @@ pub(crate) mod markdown;
 pub mod markup;
 pub(crate) mod model_answer;
 pub mod not_found;
+pub(crate) mod notebook_entry;
 pub(crate) mod practice_nav;
 pub(crate) mod question_filter;
 pub(crate) mod quiz;

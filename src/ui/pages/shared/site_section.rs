@@ -59,6 +59,7 @@ impl SiteSection {
             Route::Home
             | Route::Reference(_)
             | Route::Glossary
+            | Route::Notebook
             | Route::YourData
             | Route::Offline
             | Route::WholeBook

@@ -5,19 +5,17 @@
 
 use std::collections::BTreeSet;
 
-use js_sys::{Array, Function, Reflect};
+use js_sys::Array;
 use leptos::prelude::*;
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::JsCast;
 use web_sys::{Element, Node, Range, ScrollIntoViewOptions, ScrollLogicalPosition};
 
 use hb_book::search::words;
-use hb_components::dom::{details, focus, query, root_flags, viewport};
+use hb_components::dom::{details, focus, highlight, query, viewport};
 use hb_components::site::navigation::{Navigation, decode_fragment};
 
 /// The name of the highlight in the stylesheet.
 const HIGHLIGHT_NAME: &str = "search-match";
-/// The attribute set on the document root while a highlight is active.
-const HIGHLIGHT_ATTR: &str = "data-has-highlights";
 /// Matches the elements that can contain a sentence.
 const BLOCK_SELECTOR: &str = "p, li, td, th, dd, dt, pre, figcaption, summary, h1, h2, h3, h4";
 /// Matches the titles, diagrams, and controls, which aren't highlighted.
@@ -81,7 +79,7 @@ impl PendingTarget {
 
 /// Removes the highlight.
 pub(super) fn clear() {
-    let _ = try_clear();
+    highlight::clear(HIGHLIGHT_NAME);
 }
 
 /// Highlights the target's words, and scrolls to the best match.
@@ -107,7 +105,7 @@ fn reveal(target: &SearchTarget) -> Option<()> {
         let fold = query::closest(&block, "details");
         quoted = fold.filter(|fold| !fold.contains(Some(&element))).map(|_| block);
     }
-    let _ = set_highlight(&ranges);
+    highlight::set(HIGHLIGHT_NAME, &ranges);
 
     // Move focus so that screen readers continue from here.
     focus::move_to(&element);
@@ -270,32 +268,6 @@ fn text_range(node: &Node, text: &str, bytes: std::ops::Range<usize>) -> Option<
     range.set_start(node, utf16_offset(bytes.start)?).ok()?;
     range.set_end(node, utf16_offset(bytes.end)?).ok()?;
     Some(range)
-}
-
-/// Highlights `ranges`. Uses reflection because this API is unstable in web-sys.
-fn set_highlight(ranges: &Array) -> Result<(), JsValue> {
-    let constructor: Function = Reflect::get(&js_sys::global(), &"Highlight".into())?.dyn_into()?;
-    let highlight = Reflect::construct(&constructor, ranges)?;
-
-    let registry = registry()?;
-    let set: Function = Reflect::get(&registry, &"set".into())?.dyn_into()?;
-    set.call2(&registry, &HIGHLIGHT_NAME.into(), &highlight)?;
-    root_flags::set(HIGHLIGHT_ATTR, true);
-    Ok(())
-}
-
-fn try_clear() -> Result<(), JsValue> {
-    let registry = registry()?;
-    let delete: Function = Reflect::get(&registry, &"delete".into())?.dyn_into()?;
-    delete.call1(&registry, &HIGHLIGHT_NAME.into())?;
-    root_flags::set(HIGHLIGHT_ATTR, false);
-    Ok(())
-}
-
-/// Returns `CSS.highlights`.
-fn registry() -> Result<JsValue, JsValue> {
-    let css = Reflect::get(&js_sys::global(), &"CSS".into())?;
-    Reflect::get(&css, &"highlights".into())
 }
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 use maud::{Markup as Html, html};
 
 use super::raw_html;
+use crate::shared::notebook_entry;
 use crate::shared::{report, self_grade};
 use hb_book::{Markup, Question, QuestionKind};
 use hb_components::site::run_url::WatchMode;
@@ -59,7 +60,7 @@ pub fn answer(question: &Question) -> Markup {
 #[must_use]
 pub fn practice_answer(question: &Question) -> Markup {
     let html = html! {
-        div.answer {
+        div.answer data-answer-to=(question.id) {
             (raw_html(&question.figure))
             (raw_html(&question.table))
             @if !question.mistakes.is_empty() {
@@ -106,7 +107,7 @@ fn full_answer(question: &Question, placement: Placement) -> Html {
     let has_figure = placement == Placement::Alone && !question.figure.is_empty();
 
     html! {
-        div.answer {
+        div.answer data-answer-to=(question.id) {
             @if question.kind != QuestionKind::Core { h3 { "Short answer" } }
             div.answer-summary {
                 div { (raw_html(&question.short)) }
@@ -146,6 +147,7 @@ fn links(question: &Question) -> Html {
                 a.run-link href=(WatchMode::Until.append_to(url)) { "See it in the lab" }
             }
             @if let Some(url) = &question.section_url { a href=(url) { "Read the section" } }
+            (notebook_entry::add_note_button())
             (report::button(&Route::Question(&question.id).url()))
         }
     }
