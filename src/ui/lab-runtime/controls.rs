@@ -68,7 +68,7 @@ fn input_form(playback: Playback, form: InputForm) -> AnyView {
                     <label class="field">
                         <span>{form.label}</span>
                         <textarea
-                            rows="6"
+                            rows="5"
                             autocapitalize="none"
                             spellcheck="false"
                             aria-describedby=INPUT_ERROR_ID
@@ -77,13 +77,13 @@ fn input_form(playback: Playback, form: InputForm) -> AnyView {
                             on:input=move |event| draft.set(Some(event_target_value(&event)))
                         ></textarea>
                     </label>
-                    <small>{form.note}</small>
                     <button type="submit" class="primary">
                         "Apply"
                     </button>
                     <p class="lab-input-error" id=INPUT_ERROR_ID role="alert">
                         {move || error.get()}
                     </p>
+                    <small>{form.note}</small>
                 </form>
             </Popover>
         </div>

@@ -17,8 +17,8 @@ pub const FORM: InputForm = InputForm {
     title: "Edit steps",
     label: "Write two to five steps, one on each line. Add an amount if the step charges one, as \
             in “Payment $120.”",
-    note: "The last step can’t be undone. Afterward, select a service in the picture to fail it, \
-           or to lose its refund’s reply.",
+    note: "The last step can’t be undone, so put one after a charge. Afterward, select a service \
+           in the picture to fail it, or to lose its refund’s reply.",
     text,
     apply,
 };
@@ -72,19 +72,30 @@ fn apply(run: &Run, text: &str) -> Result<Run, String> {
 
 /// Returns the index that each new step had among the old ones, or `None` if it was added.
 ///
-/// A step is found by its name. Failing that, it's taken to be the renamed step in its place, and
-/// the place of the last step is the end.
+/// A step is found by its name. Failing that, the one step that charges is still that step. Any
+/// other is taken to be the renamed step in its place, and the place of the last step is the end.
 fn origins(old: &[Step], new: &[Step]) -> Vec<Option<usize>> {
     let find = |steps: &[Step], step: &Step| {
         steps.iter().position(|other| is_same_name(&other.service, &step.service))
     };
     let old_last = old.len().saturating_sub(1);
 
+    let renamed_charge = |steps: &[Step], others: &[Step]| {
+        let (_, undoable) = steps.split_last()?;
+        let mut charges = undoable.iter().enumerate().filter(|(_, step)| step.price > 0);
+        let (index, step) = charges.next()?;
+        (charges.next().is_none() && find(others, step).is_none()).then_some(index)
+    };
+    let (old_charge, new_charge) = renamed_charge(old, new).zip(renamed_charge(new, old)).unzip();
+
     let origin = |(index, step): (usize, &Step)| {
+        if Some(index) == new_charge {
+            return old_charge;
+        }
         let is_last = index + 1 == new.len();
         let place = if is_last { Some(old_last) } else { (index < old_last).then_some(index) };
         let is_gone = |place: &usize| old.get(*place).is_some_and(|old| find(new, old).is_none());
-        find(old, step).or_else(|| place.filter(is_gone))
+        find(old, step).or_else(|| place.filter(is_gone).filter(|place| Some(*place) != old_charge))
     };
     new.iter().enumerate().map(origin).collect()
 }
@@ -179,6 +190,14 @@ mod tests {
             assert_eq!(Vec::from_iter((1..=5).filter(|step| params.is_fatal(*step))), [4]);
             assert_eq!(moved.actions, []);
         }
+    }
+
+    #[test]
+    fn a_failing_refund_follows_the_charge_to_a_new_name_and_place() {
+        let own = typed("saga=checkout;c2=fails", "Order\nStock\nCharge $80\nShip");
+        let params = Params::new(&own.config);
+        assert_eq!(params.compensation_behavior(2), Some(CompensationBehavior::Succeeds));
+        assert_eq!(params.compensation_behavior(3), Some(CompensationBehavior::Fails));
     }
 
     #[test]
