@@ -129,6 +129,9 @@ pub struct SectionCard {
     /// The slug of the lesson that it is named after or has a figure from, if there is one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lesson: Option<String>,
+    /// Whether that lesson teaches what it does. One that only lends it a figure may not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_named_after_lesson: bool,
 }
 
 impl SectionCard {

@@ -136,6 +136,16 @@ fn a_mid_level_plan_after_a_poor_check_starts_with_teaching_and_keeps_its_chapte
 }
 
 #[test]
+fn a_reader_who_misses_nearly_everything_starts_with_the_first_chapter() {
+    let topics = Vec::from_iter(BOOK.curriculum.check.iter().map(|topic| topic.chapter.as_str()));
+    for pace in PACES {
+        let plan = plan(&take_check(&goal(21, "mid-level", pace), &topics), 0);
+        assert_eq!(plan.tasks[0].activity.id, BOOK.contents.chapters[0].slug, "{pace} minutes");
+        assert!(plan.tasks.iter().any(|task| task.missed.is_some()), "{pace} minutes");
+    }
+}
+
+#[test]
 fn a_topic_that_only_the_same_days_flashcards_corrected_is_in_the_next_days_plan() {
     let topics = BOOK.curriculum.check[..12].iter().map(|topic| topic.chapter.as_str());
     for (chapter, level) in topics.zip(["mid-level", "senior", "staff"].into_iter().cycle()) {

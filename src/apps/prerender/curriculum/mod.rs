@@ -66,13 +66,14 @@ fn sections(outline: &[Heading], segments: &[Segment], lessons: &[LessonCard]) -
             Segment::Live(figure) => lessons.iter().find(|lesson| lesson.slug == figure.lab),
             _ => None,
         });
-        let lesson = lessons.iter().find(|lesson| home(lesson) == Some(heading)).or(shown);
+        let namesake = lessons.iter().find(|lesson| home(lesson) == Some(heading));
         Some(SectionCard {
             id: heading.id.clone(),
             title: heading.text.clone(),
             minutes: minutes_from(start) - minutes_from(end),
             subsections: subsections.iter().map(|heading| heading.id.clone()).collect(),
-            lesson: lesson.map(|lesson| lesson.slug.clone()),
+            lesson: namesake.or(shown).map(|lesson| lesson.slug.clone()),
+            is_named_after_lesson: namesake.is_some(),
         })
     };
     headings.zip(starts.iter().zip(ends)).filter_map(section).collect()

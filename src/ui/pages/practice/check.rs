@@ -378,6 +378,7 @@ fn result(check: &Check, curriculum: &Curriculum) -> AnyView {
     let first_step = study_store::with(|doc| {
         FirstStep::new(&library.contents, curriculum, doc, clock::local_time())
     });
+    let has_date = study_store::with(|doc| doc.goal().is_some_and(|goal| goal.day.is_some()));
     let praise = missed.is_empty().then_some("No weak topic showed up. ");
     let advice = first_step.as_ref().map(|first| first.advice.clone());
     let start = first_step.map(|first| {
@@ -405,7 +406,7 @@ fn result(check: &Check, curriculum: &Curriculum) -> AnyView {
             {unasked}
             <p class="answer-bar">
                 <a class="button quiet" href=Route::Practice.url()>
-                    "See my plan"
+                    {if has_date { "See my plan" } else { "Plan for a date" }}
                 </a>
                 {start}
             </p>

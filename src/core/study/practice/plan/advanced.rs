@@ -10,6 +10,9 @@ use hb_book::{Level, METHOD_CHAPTER, WorkedDesignCard};
 pub(super) const HARD_MOCKS: [&str; 6] =
     ["ride-hailing", "job-scheduler", "ad-clicks", "online-store", "key-value-store", "payments"];
 
+/// The hard designs that only some teams ask about, which so come after the others.
+const AI_DESIGNS: [&str; 3] = ["llm-serving", "rag", "agent-platform"];
+
 /// The fewest topics that a reader must have passed.
 const MIN_PASSED_TOPICS: usize = 9;
 /// The least share of the checked topics that they must have passed.
@@ -52,7 +55,9 @@ impl<'a> Builder<'a> {
         }
 
         // A senior candidate is asked the common designs too, so theirs start with one.
-        designs.sort_by_key(|design| (mocks.contains(design), !design.is_hard));
+        designs.sort_by_key(|design| {
+            (mocks.contains(design), !design.is_hard, AI_DESIGNS.contains(&design.slug.as_str()))
+        });
         let common = designs.iter().position(|design| !design.is_hard);
         if let Some(common) = common.filter(|_| self.level == Level::Senior) {
             designs[..=common].rotate_right(1);

@@ -29,6 +29,13 @@ const WEAK_TOPICS: usize = 2;
 /// The number of core topics that keep their drill and problems even when time is short.
 const PRACTICED_TOPICS: usize = 2;
 
+/// A reader starts with the basics after missing this many topics in the check, and this many for
+/// each that they passed.
+const BEGINNER_MISSED_TOPICS: usize = 8;
+const BEGINNER_MISSES_PER_PASS: usize = 3;
+/// The number of chapters at the start of the book that the others assume.
+const BASIC_CHAPTERS: usize = 2;
+
 const DRILL_QUESTIONS: usize = 3;
 const DRILL_MINUTES: u16 = 9;
 const PROBLEM_COUNT: usize = 2;
@@ -131,6 +138,7 @@ impl<'a> Builder<'a> {
         problems.retain(|&problem| Some(problem) != final_mock);
         problems.sort_by_key(|problem| problem.is_hard && self.level == Level::Mid);
 
+        self.add_basics();
         self.add_misses(&teachings);
         if self.is_advanced() {
             self.add_advanced(problems, &mocks, first_day);
@@ -189,6 +197,20 @@ impl<'a> Builder<'a> {
         // Each level's reading list adds to those of the levels below it.
         for chapter in self.contents.interview.iter().take(self.level as usize + 1).flatten() {
             self.add_topic(chapter, Optional, Optional);
+        }
+    }
+
+    /// Adds the book's first chapters, if the reader has missed nearly every topic of the check.
+    /// What teaches any one of those misses would assume what they explain.
+    fn add_basics(&mut self) {
+        let passed = self.checked.iter().filter(|(_, has_passed)| *has_passed).count();
+        let missed = self.checked.len() - passed;
+        if missed < BEGINNER_MISSED_TOPICS || missed < BEGINNER_MISSES_PER_PASS * passed {
+            return;
+        }
+
+        for chapter in self.contents.chapters.iter().take(BASIC_CHAPTERS) {
+            self.add_reading(&chapter.slug, Required);
         }
     }
 

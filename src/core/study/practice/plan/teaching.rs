@@ -191,7 +191,7 @@ fn lesson_or_section(
         Some("run") => key_parts.next(),
         // A lesson may never use the term that its section defines.
         Some("term") => None,
-        _ => section.lesson.as_deref(),
+        _ => section.lesson.as_deref().filter(|_| section.is_named_after_lesson),
     };
     let lesson = topic.lessons.iter().find(|lesson| Some(lesson.slug.as_str()) == lab);
     let is_new = |lesson: &Task| lesson.finished_at().is_none_or(|at| at >= miss.at * SECOND_MS);

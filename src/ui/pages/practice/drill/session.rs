@@ -219,6 +219,9 @@ impl Session {
         let time = format_duration(records.iter().map(|record| record.seconds).sum());
         let totals = match records.iter().map(AnswerRecord::points).sum::<Points>() {
             Points { total: 0, .. } => format!("You took {time}."),
+            points if records.iter().any(|record| record.points().total == 0) => {
+                format!("Where you checked key points, you made {points}. You took {time}.")
+            }
             points => format!("You made {points} key points, and took {time}."),
         };
 
