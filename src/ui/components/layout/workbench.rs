@@ -4,6 +4,8 @@ use crate::dom::tab;
 use hb_sim::origin::{Origin, Place};
 use hb_sim::{Micros, Run, link};
 use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 
 use super::address;
 use super::changes::Changes;
@@ -13,8 +15,8 @@ use super::sections::Sections;
 use super::title::TitleBar;
 use crate::controls::actions::UndoButton;
 use crate::controls::selection::SelectionMenu;
-use crate::dom::focus;
 use crate::dom::scroll_anchor::anchor_controls;
+use crate::dom::{focus, query};
 use crate::hydrate::control_group::ControlGroup;
 use crate::hydrate::hydration_boundary::HydrationBoundary;
 use crate::kit::icon::Icon;
@@ -274,6 +276,9 @@ fn Toolbar(guide: Guide, stage: Stage, full_screen: FullScreen) -> impl IntoView
                     >
                         "Reset the run"
                     </button>
+                    <button type="button" on:click=|_| request_animation_frame(open_share)>
+                        "Save to notebook…"
+                    </button>
                     <Show when=move || !full_screen.is_presenting()>
                         <FullScreenButton full_screen />
                     </Show>
@@ -286,6 +291,13 @@ fn Toolbar(guide: Guide, stage: Stage, full_screen: FullScreen) -> impl IntoView
                 </div>
             </Popover>
         </ControlGroup>
+    }
+}
+
+/// Opens Share from its own button, which the popover is placed beside.
+fn open_share() {
+    for button in query::all(".lab-toolbar [popovertarget=lab-share]") {
+        button.unchecked_ref::<HtmlElement>().click();
     }
 }
 

@@ -108,7 +108,7 @@ impl LastRun {
         view! {
             <Show when=is_offered>
                 <div class="last-run-offer floating">
-                    <button type="button" class="quiet" data-command="resume-run" on:click=resume>
+                    <button type="button" data-command="resume-run" on:click=resume>
                         "Resume your last run"
                     </button>
                     <button

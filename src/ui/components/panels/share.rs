@@ -18,6 +18,7 @@ use crate::site::qr_code;
 use crate::site::run_url::{FRAGMENT_PREFIX, WatchMode, extract_run};
 use crate::widgets::visualizations::Stage;
 use hb_route::Route;
+use hb_sim::origin::Origin;
 use hb_sim::{Lab, Micros, link};
 use hb_study::groups::{Addition, Demo};
 use hb_study::notebook::Subject;
@@ -109,12 +110,17 @@ pub(crate) fn fragment(playback: Playback) -> String {
 
 /// Returns the URL fragment for the current run, with `note` in place of its own.
 fn fragment_with_note(playback: Playback, note: &str) -> String {
+    let link = link_with_note(playback, note);
+    format!("{FRAGMENT_PREFIX}{}", playback.origin.read_untracked().append_to(&link))
+}
+
+/// Returns the link to the current run and view, with `note` in place of its own.
+fn link_with_note(playback: Playback, note: &str) -> String {
     // While it plays, the reader hasn't chosen a moment, and an earlier one could hide the outcome.
     let run =
         untrack(|| if playback.playing.get() { playback.whole_run() } else { playback.run() });
     let link = link::encode_with_note(&run, note);
-    let link = link::with_field(&link, "view", &playback.visualization.get_untracked());
-    format!("{FRAGMENT_PREFIX}{}", playback.origin.read_untracked().append_to(&link))
+    link::with_field(&link, "view", &playback.visualization.get_untracked())
 }
 
 /// Returns the URL that presents the run to a group. Pauses first, so that the link stops at the
@@ -157,8 +163,10 @@ pub(super) fn ShareLink(playback: Playback, stage: Stage) -> impl IntoView {
     };
     let notebook = SaveToNotebook::default();
     let save = move |_| {
-        let run = fragment_with_note(playback, "").strip_prefix(FRAGMENT_PREFIX).map(str::to_owned);
-        notebook.save(run.map(Subject::Run), &playback.note.get_untracked());
+        // The page that the reader came from today is no way back on another day.
+        let origin = Origin { place: None, ..playback.origin.get_untracked() };
+        let run = origin.append_to(&link_with_note(playback, ""));
+        notebook.save(Some(Subject::Run(run)), &playback.note.get_untracked());
     };
     Effect::new(move |_| {
         playback.note.track();

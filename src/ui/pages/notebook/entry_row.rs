@@ -150,7 +150,7 @@ impl Row {
     fn focus_soon(self, selector: &'static str) {
         let Some(row) = self.element.get_untracked() else { return };
         request_animation_frame(move || {
-            _ = query::all_in(&row, selector).first().map(focus::move_to)
+            _ = query::all_in(&row, selector).first().map(focus::move_to);
         });
     }
 }

@@ -3,11 +3,11 @@
 use js_sys::{Array, Function, Reflect};
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
-use web_sys::{DomRect, Element, Range, ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::{DomRect, Element, MouseEvent, Range, ScrollIntoViewOptions, ScrollLogicalPosition};
 
 use super::prose::{Prose, ROOT_SELECTOR, page_of};
 use crate::shared::notebook_entry::TARGET_KEY;
-use hb_components::dom::{details, focus, highlight, lazy_layout, observer, query, tab};
+use hb_components::dom::{details, events, focus, highlight, lazy_layout, observer, query, tab};
 use hb_components::site::navigation::Navigation;
 use hb_components::site::study_store;
 use hb_route::Route;
@@ -68,12 +68,13 @@ impl Marks {
         Some(())
     }
 
-    /// Returns the ID of the shortest highlight at a point of the window, in CSS pixels.
-    pub fn at(self, x: f64, y: f64) -> Option<String> {
+    /// Returns the ID of the shortest highlight that was clicked.
+    pub fn under(self, click: &MouseEvent) -> Option<String> {
+        let (x, y) = (f64::from(click.client_x()), f64::from(click.client_y()));
         let has_point = |rect: &DomRect| {
             (rect.left()..=rect.right()).contains(&x) && (rect.top()..=rect.bottom()).contains(&y)
         };
-        let target = document().element_from_point(x as f32, y as f32)?;
+        let target = events::target(click)?;
         let is_hit = |range: &Range| {
             range.intersects_node(&target) == Ok(true) && lines_of(range).iter().any(has_point)
         };

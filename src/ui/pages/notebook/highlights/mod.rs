@@ -104,7 +104,7 @@ pub fn view() -> AnyView {
         }
     });
     Effect::new(move |_| {
-        events::on_window(ev::click, move |event| _ = on_click(&event, marks, editor))
+        events::on_window(ev::click, move |event| _ = on_click(&event, marks, editor));
     });
 
     let on_delete = Callback::new(move |entry| {
@@ -129,7 +129,7 @@ fn on_click(event: &ev::MouseEvent, marks: Marks, editor: Editor) -> Option<()> 
         return None;
     }
 
-    let id = marks.at(event.client_x().into(), event.client_y().into())?;
+    let id = marks.under(event)?;
     let passage = study_store::with_untracked(|doc| doc.entry(&id)?.passage().cloned())?;
     editor.read(passage);
     Some(())

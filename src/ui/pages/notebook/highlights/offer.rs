@@ -69,20 +69,10 @@ pub fn view(mark: Callback<(Passage, bool)>) -> AnyView {
             // Pressing a button would clear the selection.
             on:mousedown=|event| event.prevent_default()
         >
-            <button
-                type="button"
-                class="quiet"
-                data-command="highlight"
-                on:click=move |_| choose(false)
-            >
+            <button type="button" data-command="highlight" on:click=move |_| choose(false)>
                 "Highlight"
             </button>
-            <button
-                type="button"
-                class="quiet"
-                data-command="highlight-with-note"
-                on:click=move |_| choose(true)
-            >
+            <button type="button" data-command="highlight-with-note" on:click=move |_| choose(true)>
                 "Add a note"
             </button>
         </div>
