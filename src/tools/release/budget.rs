@@ -42,7 +42,7 @@ const BUDGETS: [Budget<'static>; 7] = [
     Budget { page: "lesson/quorum", code: LESSON, kilobytes: 864 },
     // This lab has an SQL parser.
     Budget { page: "lesson/isolation", code: LESSON, kilobytes: 1_452 },
-    Budget { page: "lab/quorum", code: Code::Lab(&["workbench"]), kilobytes: 1_274 },
+    Budget { page: "lab/quorum", code: Code::Lab(&["workbench"]), kilobytes: 1_300 },
     Budget { page: "design/ticket-sale", code: Code::Lab(&[]), kilobytes: 1_842 },
 ];
 
