@@ -49,15 +49,20 @@ pub async fn chromium(options: BrowserOptions) -> Browser {
     let driver = driver::chromium();
     let reusable = options.javascript && !options.log_network && !options.exclusive;
     let session_id = if reusable { idle_sessions().pop() } else { None };
-    let client = match session_id {
+    let reused = match session_id {
         Some(session_id) => reuse(&driver, &session_id).await,
+        None => None,
+    };
+    let client = match reused {
+        Some(client) => client,
         None => connect(chromium_capabilities(options), &driver).await,
     };
     Browser { client, reusable, _driver: driver }
 }
 
-/// Reconnects to a pooled browser and replaces its window with a new one.
-async fn reuse(driver: &Driver, session_id: &str) -> Client {
+/// Reconnects to a pooled browser and replaces its window with a new one. Chromium sometimes
+/// never closes the last test's window, which is no fault of this test, so that quits the browser.
+async fn reuse(driver: &Driver, session_id: &str) -> Option<Client> {
     let client = Client::with_existing_session(&driver.url, session_id, HttpConnector::new()).await;
     let client = client.expect("the driver URL should be valid");
     let replace_window = async {
@@ -72,9 +77,11 @@ async fn reuse(driver: &Driver, session_id: &str) -> Client {
         Ok::<(), CmdError>(())
     };
     if let Err(error) = replace_window.await {
-        panic!("failed to open a new window in a pooled browser: {error}");
+        eprintln!("replacing a pooled browser that couldn't open a new window: {error}");
+        let _ = client.close().await;
+        return None;
     }
-    client
+    Some(client)
 }
 
 fn chromium_capabilities(config: BrowserOptions) -> Value {
