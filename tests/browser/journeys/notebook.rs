@@ -209,6 +209,7 @@ fn a_named_design_outlasts_later_edits() {
         session.click("[data-command=edit-entry]").await;
         session.set(".entries textarea", "Checkout, first try").await;
         session.reload().await;
+        session.click("[data-command=edit-entry]").await;
         session.wait_for_text(".entry-title", "Checkout, first try").await;
         session.click(".entry-commands > a").await;
         session.find(".design-notice").await;

@@ -270,7 +270,7 @@ fn three_replication_questions_reach_the_flashcards_in_13_actions() {
             task.click("[data-command=missed]").await;
         }
         task.click("[data-command=end]").await;
-        task.click(".drill a[href='review/']").await;
+        task.click(".drill-results > p > a[href='review/']").await;
         wait_for_recent(&session, 3).await;
         session.wait_for_text(".review-recent", "to review · Replication").await;
     });

@@ -3,7 +3,7 @@
 use serde::Deserialize;
 
 /// What may differ when the reader comes back to a page, as selectors.
-const MAY_DIFFER: [&str; 9] = [
+const MAY_DIFFER: [&str; 11] = [
     // What a screen reader was last told is about an action, not about the page.
     ".visually-hidden",
     // So is a confirmation, such as "Copied." A verdict is a status too, but it has to stay.
@@ -20,6 +20,10 @@ const MAY_DIFFER: [&str; 9] = [
     ".traced-request, .code-log",
     // Leaving cancels the question.
     "[data-command=delete], [aria-label='Delete everything?']",
+    // Its menu starts at the next meeting again.
+    ".add-to-meeting",
+    // A deleted entry keeps its place and its heading, for Undo, only until the reader leaves.
+    ".notebook-list > h2:not(:has(+ ul .note)), .notebook-empty",
     // It's about text that was refused, and coming back shows the setting's own value.
     ".value-problem",
     // The drawing is on a canvas, so only the choice of a tool would be compared.

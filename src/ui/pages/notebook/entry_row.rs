@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use super::{Deleted, listing, note_field};
 use crate::shared::library::Library;
 use crate::shared::notebook_entry;
-use hb_components::dom::{focus, query};
+use hb_components::dom::{focus, query, tab};
 use hb_components::panels::add_to_meeting;
 use hb_components::site::study_store;
 use hb_study::notebook::{Entry, Subject};
@@ -15,7 +15,7 @@ use hb_study::notebook::{Entry, Subject};
 pub fn view(id: String, deleted: Deleted) -> AnyView {
     let id = StoredValue::new(id);
     let saved = Memo::new(move |_| study_store::with(|doc| doc.entry(&id.read_value()).cloned()));
-    let is_editing = RwSignal::new(false);
+    let is_editing = kept_flag(&format!("editing/{}", id.read_value()));
     // Emptying a note on a section deletes it, but the reader may be about to type again.
     let is_shown = Memo::new(move |_| saved.read().is_some() || is_editing.get());
     let entry =
@@ -24,6 +24,15 @@ pub fn view(id: String, deleted: Deleted) -> AnyView {
     let row = Row { entry, is_editing, deleted, element: NodeRef::new() };
     let content = move || if is_shown.get() { untrack(|| row.view()) } else { row.undo_view() };
     view! { <li node_ref=row.element>{content}</li> }.into_any()
+}
+
+/// Returns a flag that Back and a reload restore. It's stored only while it's set, since every row
+/// has some.
+fn kept_flag(name: &str) -> RwSignal<bool> {
+    let key = tab::visit_key(name);
+    let flag = RwSignal::new(tab::load(&key).unwrap_or(false));
+    Effect::new(move |_| tab::set(&key, flag.get().then_some(&true)));
+    flag
 }
 
 #[derive(Clone, Copy)]
@@ -54,7 +63,7 @@ impl Row {
             _ => "Edit",
         };
 
-        let is_adding = RwSignal::new(false);
+        let is_adding = kept_flag(&format!("adding/{}", entry.id()));
         let is_design = matches!(entry.subject, Subject::Design { .. });
         view! {
             {words}

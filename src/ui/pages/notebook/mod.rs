@@ -62,12 +62,13 @@ pub fn NotebookPage() -> impl IntoView {
     let is_hydrated = form::hydrated();
     let current = Memo::new(move |_| {
         let is_requested = |tab: &Tab| query.read().get_str("tab") == Some(tab.names().0);
-        is_hydrated.get().then(|| Tab::ALL.into_iter().find(is_requested).unwrap_or(Tab::Notes))
+        let requested = is_hydrated.get().then(|| Tab::ALL.into_iter().find(is_requested));
+        requested.flatten().unwrap_or(Tab::Notes)
     });
 
     let link = move |tab: Tab| {
         let (name, label) = tab.names();
-        let aria_current = move || (current.get() == Some(tab)).then_some("page");
+        let aria_current = move || (current.get() == tab).then_some("page");
         view! {
             <a href=format!("{}?tab={name}", Route::Notebook) aria-current=aria_current>
                 {label}
@@ -79,12 +80,9 @@ pub fn NotebookPage() -> impl IntoView {
     let list = form::fresh_for(
         move || current.get(),
         move |tab| match tab {
-            None => ().into_any(),
-            Some(Tab::Notes) => (entry_list(Tab::Notes, deleted), last_runs()).into_any(),
-            Some(Tab::Designs) => {
-                (entry_list(Tab::Designs, deleted), designs_in_progress()).into_any()
-            }
-            Some(Tab::Interviews) => interviews::list(),
+            Tab::Notes => (entry_list(Tab::Notes, deleted), last_runs()).into_any(),
+            Tab::Designs => (entry_list(Tab::Designs, deleted), designs_in_progress()).into_any(),
+            Tab::Interviews => interviews::list(),
         },
     );
 
@@ -109,7 +107,12 @@ pub fn NotebookPage() -> impl IntoView {
 /// Renders a tab's entries under their pages' titles, or says how to add one.
 fn entry_list(tab: Tab, deleted: Deleted) -> AnyView {
     let library = expect_context::<Library>();
+    let is_hydrated = form::hydrated();
     let groups = Memo::new(move |_| {
+        if !is_hydrated.get() {
+            return Vec::new();
+        }
+
         let mut entries = deleted.get();
         study_store::with(|doc| {
             entries.extend(doc.entries().map(|(id, entry)| (id.to_owned(), entry.clone())));
@@ -204,8 +207,9 @@ fn latest_work(
             </li>
         }
     };
+    let is_hydrated = form::hydrated();
     let section = move || {
-        let mut work = list();
+        let mut work = if is_hydrated.get() { list() } else { Vec::new() };
         work.sort_by_key(|latest| std::cmp::Reverse(latest.saved_at));
         (!work.is_empty()).then(|| {
             view! {
