@@ -59,8 +59,7 @@ fn own_scores(mock: Mock, debrief: &Debrief<'_>) -> AnyView {
     let regrade = move |_| mock.set_flag(Flag::Graded, false);
     view! {
         <section class="card">
-            {scores(debrief, clarifications)}
-            {other_estimates(mock, debrief)}
+            {scores(debrief, clarifications)} {other_estimates(mock, debrief)}
             <p class="muted">
                 "By your own grades. To reach a level, you need most of its points, and most of \
                  each lower level’s. "
