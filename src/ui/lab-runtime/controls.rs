@@ -46,9 +46,8 @@ fn input_form(playback: Playback, form: InputForm) -> AnyView {
         let before = playback.whole_run_untracked();
         match (form.apply)(&before, &untrack(text)) {
             Ok(run) => {
-                playback.playing.set(false);
                 playback.edit(run, false);
-                playback.seek_to_start();
+                playback.seek_to_end();
                 playback.report_removed_actions(&before);
                 draft.set(None);
                 error.set(None);

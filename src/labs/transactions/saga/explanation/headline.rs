@@ -15,6 +15,7 @@ use crate::saga::model::message::Operation::{self, Compensate, Execute};
 use crate::saga::model::message::SagaId;
 use crate::saga::model::node::{COORDINATOR, service_node};
 use crate::saga::model::orders::SagaStatus;
+use crate::saga::model::params::CompensationBehavior::LosesReply;
 use crate::saga::model::params::SagaKind;
 use crate::saga::model::service::Record;
 use hb_sim::prose::{count_of, dollars, join_names};
@@ -110,7 +111,20 @@ impl Words<'_> {
             Some(RepeatCause::NetworkCopy) => format!("{harm}: the network copied a request."),
             None => format!("{harm}: one request ran {count}."),
         };
-        Explanation::new(format!("{operation} took effect {count}{money}.")).with_callout(callout)
+        let timeout = self.lost_reply(repeat);
+        Explanation::new(format!("{operation} took effect {count}{money}.{timeout}"))
+            .with_callout(callout)
+    }
+
+    /// Returns a sentence to append, if a compensation was retried because it's set to time out.
+    fn lost_reply(self, Repeat { step, op, cause }: Repeat) -> String {
+        let behavior = self.protocol.params().compensation_behavior(step);
+        if (op, cause, behavior) != (Compensate, Some(RepeatCause::Retry), Some(LosesReply)) {
+            return String::new();
+        }
+
+        let request = capitalize(&self.protocol.op_label(step, op));
+        format!(" “{request}” got no reply in time, and was sent again.")
     }
 
     fn undone_without_step(self, step: u8, balance: i64, due: i64) -> Explanation {
@@ -294,7 +308,7 @@ impl Words<'_> {
 
         let reason = capitalize(&self.cause(cause));
         let compensations = count_of(undone.len() as u64, "compensation");
-        let headline = match (undone, refunded) {
+        let mut headline = match (undone, refunded) {
             ([], _) => format!("{reason}, and there was nothing to compensate."),
             (_, 0) => format!("{reason}, so the saga ran {compensations}."),
             _ => format!(
@@ -302,6 +316,10 @@ impl Words<'_> {
                 dollars(refunded)
             ),
         };
+
+        if let Some(Rescue::Key(repeat)) = rescue {
+            headline += &self.lost_reply(repeat);
+        }
 
         let callout = rescue.map(|rescue| self.rescue(rescue));
         let callout = callout.or_else(|| self.compensation_callout(cause, undone));

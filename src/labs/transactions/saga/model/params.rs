@@ -166,7 +166,10 @@ const fn compensation_parameter<const NUMBER: usize>(
     label: &'static str,
 ) -> Parameter {
     Parameter::choice(id, label, CompensationBehavior::Succeeds.as_default())
-        .help("How this step’s compensation behaves. The last step has none.")
+        .help(
+            "How this step’s compensation behaves. One that times out takes effect, but its \
+            reply is lost. The last step has none.",
+        )
         .group("Compensations")
         .only_when(|config| NUMBER < configured_steps(config).len())
         .labeled_by(|config| Some(format!("Undo {}", service_name(config, NUMBER)?)))
@@ -262,7 +265,7 @@ choices! {
         Fails = ("fails", "always fails"),
         /// The compensation takes effect, but the network loses its reply, so the sender times
         /// out. In a choreography, that reply is the acknowledgment.
-        LosesReply = ("loses-reply", "loses its reply"),
+        LosesReply = ("loses-reply", "times out"),
     }
 
     /// The service that rejects its step. Each one's position is the number of that step.

@@ -168,13 +168,18 @@ fn replay_failing_undo(run: &Run, step: u8, label: String) -> Option<Offer> {
     Some(Offer::rerun(FAIL_UNDO.id, label, replay))
 }
 
-/// Offers a replay in which a step is undone, and the reply is lost. `undo` is what its
-/// compensation is called.
+/// Offers a replay in which a step is undone, but the reply is lost, so the sender times out.
+/// `undo` is what its compensation is called.
 fn replay_losing_reply(run: &Run, step: u8, undo: &str) -> Option<Offer> {
+    let label = format!("Time out the {undo}");
     let params = Params::new(&run.config);
     let last = params.step_count();
     if step == last {
-        return None;
+        let reason = "The last step is never undone. Use “Edit steps” to put one after it.";
+        return Some(Offer {
+            id: LOSE_REPLY_ID,
+            ..Offer::refuse(&FAIL_UNDO, reason).labeled(label)
+        });
     }
 
     // A step is undone only if it succeeds, and a later one doesn't.
@@ -189,7 +194,6 @@ fn replay_losing_reply(run: &Run, step: u8, undo: &str) -> Option<Offer> {
         replay = with_failure(replay, FailingService::of(last));
     }
 
-    let label = format!("Lose the {undo}’s reply");
     (replay != *run).then(|| Offer::rerun(LOSE_REPLY_ID, label, replay))
 }
 
@@ -283,10 +287,17 @@ mod tests {
         for settings in ["t3=rejects", "t3=succeeds", "t1=rejects", "rejected-step=2", "t3=hangs"] {
             for style in ["orchestration", "choreography"] {
                 let start = parse_run(&format!("keys=off;style={style};{settings};at=end"));
-                let run = accept(&start, HOTEL, "Lose the refund’s reply");
+                let run = accept(&start, HOTEL, "Time out the refund");
                 assert!(callout(&run).starts_with("Double refund"), "{style} {settings}");
             }
         }
+    }
+
+    #[test]
+    fn the_last_step_says_why_its_refund_cannot_time_out() {
+        let offers = offers_at(&parse_run("at=end"), ActionTarget::Node(5));
+        let offer = offers.iter().find(|offer| offer.id == LOSE_REPLY_ID).unwrap();
+        assert!(matches!(&offer.effect, Effect::Refuse(reason) if reason.contains("Edit steps")));
     }
 
     #[test]

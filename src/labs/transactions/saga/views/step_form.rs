@@ -18,7 +18,7 @@ pub const FORM: InputForm = InputForm {
     label: "Write two to five steps, one on each line. Add an amount if the step charges one, as \
             in “Payment $120.”",
     note: "The last step can’t be undone, so put one after a charge. Afterward, select a service \
-           in the picture to fail it, or to lose its refund’s reply.",
+           in the picture to fail it, or to time out its refund.",
     text,
     apply,
 };
@@ -132,11 +132,13 @@ mod tests {
     #[test]
     fn an_own_refund_that_times_out_is_paid_twice_only_without_keys() {
         let lose_reply =
-            |link| accept(&typed(link, ORDER), ActionTarget::Node(5), "Lose the refund’s reply");
+            |link| accept(&typed(link, ORDER), ActionTarget::Node(5), "Time out the refund");
         assert_eq!(
             headline(&lose_reply("at=end")),
-            "Ship was rejected, so the saga ran 3 compensations, and Ana got $120 back."
+            "Ship was rejected, so the saga ran 3 compensations, and Ana got $120 back. “Refund \
+             $120” got no reply in time, and was sent again."
         );
+        assert!(headline(&lose_reply("keys=off;at=end")).ends_with("and was sent again."));
         assert_eq!(LAB.engine.metric(&lose_reply("keys=off;at=end"), "net-charges"), Some(-120));
         assert!(
             headline(&lose_reply("retries=0;at=end"))

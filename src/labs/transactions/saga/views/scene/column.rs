@@ -88,7 +88,9 @@ impl Effect {
             Self::RetryLater => fixed("Retry later", "Wait"),
             Self::Blocked => fixed("Blocked", "✗"),
             Self::Undone => [undone, "Undo".to_owned()],
-            Self::UndoneRepeatedly(times) => [format!("{undone} ×{times}"), format!("×{times}")],
+            Self::UndoneRepeatedly(times) => {
+                [format!("{undone} ×{times}"), format!("Undo×{times}")]
+            }
             Self::PartlyUndone => fixed(&format!("Still {}", step.done), "✗"),
             Self::UndoFailed => fixed("Undo failed", "✗"),
             Self::NothingToUndo => fixed("Nothing to undo", "Skip"),
