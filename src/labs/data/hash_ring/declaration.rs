@@ -113,7 +113,13 @@ const SCENARIOS: &[Scenario] = &[
             "Server D just joined and took one arc from B. Add virtual nodes to even out the \
              load, then select a server to fail it.",
         )
-        .controls(&[Setting(params::VNODES.id()), Setting(params::SCHEME.id()), Button(ADD.id)]),
+        .controls(&[
+            Setting(params::VNODES.id()),
+            Setting(params::SCHEME.id()),
+            Setting(params::NODES.id()),
+            Setting(params::REPLICAS.id()),
+            Button(ADD.id),
+        ]),
     // With this seed, each join up to the eighth node moves about as many keys as theory predicts.
     Scenario::new("scale-out", "Scaling out")
         .run("seed=17034;nodes=3;vnodes=3;do=1s:add:100%")

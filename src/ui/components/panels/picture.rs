@@ -2,8 +2,8 @@
 //! settings.
 
 use hb_diagram::Element;
-use hb_sim::Run;
 use hb_sim::export::file_stem;
+use hb_sim::{Control, Run};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use wasm_bindgen::JsCast;
@@ -160,8 +160,10 @@ fn caption(playback: Playback) -> String {
 fn settings(run: &Run) -> Vec<String> {
     let lab = run.lab;
     let changed = run.settings_changed_from(&Run::defaults(lab));
+    let opening_controls = lab.opening_scenario().map_or(&[][..], |scenario| scenario.controls);
     let listed = lab.parameters.iter().filter(|setting| {
-        let is_main = lab.key_parameters.contains(&setting.id);
+        let is_main = lab.key_parameters.contains(&setting.id)
+            || opening_controls.contains(&Control::Setting(setting.id));
         changed.contains(setting) || (is_main && lab.is_parameter_active(&run.config, setting))
     });
 

@@ -114,7 +114,8 @@ impl Painter<'_> {
             (Some(write), _) if write.is_write => format!("{name} writes {}", price(write.version)),
             (Some(read), Some(write)) if write.precedes(read) => format!("Then {name} reads"),
             (Some(read), Some(write)) if read.precedes(write) => format!("Earlier, {name} read"),
-            (Some(_), _) => format!("{name} reads"),
+            (Some(_), Some(_)) => format!("Meanwhile, {name} reads"),
+            (Some(_), None) => format!("{name} reads"),
         };
 
         let shows_level = self.layout.canvas == Canvas::Wide && !client.log.is_empty();
