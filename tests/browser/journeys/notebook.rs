@@ -1,7 +1,9 @@
 //! Tests for highlights, notes, and saved runs, and for the notebook that lists them.
 
+use fantoccini::key::Key;
 use hb_study::Document;
 use hb_study::notebook::{Entry, PageText, Passage, Subject};
+use serde_json::json;
 
 use crate::extended::your_data::CAPTURE_DOWNLOADS;
 use crate::support::progress::store_progress;
@@ -91,6 +93,34 @@ fn a_passage_across_a_formula_and_two_paragraphs_is_kept_and_found_again() {
         session.click("[data-command=undo-delete]").await;
         session.reload().await;
         wait_for_highlights(&session, &[&text]).await;
+    });
+}
+
+#[test]
+fn highlights_stay_beside_search_matches_and_are_left_out_of_print() {
+    browser().run_test(|session| async move {
+        session.open("/notebook/").await;
+        store_progress(&session, &some_notebook()).await;
+        session.open(CHAPTER).await;
+        wait_for_highlights(&session, &["add read replicas"]).await;
+
+        session.press("/").await;
+        session.find("dialog[open] input:focus").await;
+        session.press("cache stampede").await;
+        session.click("dialog[open] a[href^='chapter/caching/#']").await;
+        session.wait_until("matches show", "CSS.highlights.get('search-match')?.size > 0").await;
+        wait_for_highlights(&session, &["add read replicas"]).await;
+
+        session.press_key(Key::Escape).await;
+        session.wait_until("matches go", "!CSS.highlights.get('search-match')?.size").await;
+        wait_for_highlights(&session, &["add read replicas"]).await;
+
+        let is_colored = "getComputedStyle(document.querySelector('.chapter-body p'), \
+            '::highlight(passage)').backgroundColor !== 'rgba(0, 0, 0, 0)'";
+        session.expect("a highlight has a color", is_colored).await;
+        session.devtools("Emulation.setEmulatedMedia", json!({ "media": "print" })).await;
+        session.wait_until("it has none on paper", &format!("!({is_colored})")).await;
+        session.devtools("Emulation.setEmulatedMedia", json!({ "media": "" })).await;
     });
 }
 
