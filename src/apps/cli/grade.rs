@@ -1,8 +1,9 @@
 //! `lab grade`: grades designs on a challenge.
 
-use hb_design::{DesignChallenge, Evidence, SEEDS, Status, Verdict, grade_on_seeds};
+use hb_design::{Evidence, SEEDS, Status, Verdict, grade_on_seeds};
 use serde::Serialize;
 
+use crate::built_in;
 use crate::input::read_text;
 use crate::output::{CliError, CommandOutput, warn};
 use crate::table::{aligned, indented};
@@ -10,11 +11,11 @@ use crate::table::{aligned, indented};
 /// Grade a design, or a challenge's reference solutions
 ///
 /// The challenge overrides service times and other settings that it fixes.
-/// docs/design-challenges.md describes the format, and content/design-challenges/ has examples.
+/// docs/design-challenges.md describes the format.
 #[derive(Debug, clap::Args)]
 #[command(verbatim_doc_comment)]
 pub struct Args {
-    /// The challenge file.
+    /// One of the book's challenges, such as ticket-sale, or a challenge file.
     challenge: String,
     /// A design file, or - for standard input. Its workload and faults are ignored.
     design: Option<String>,
@@ -44,8 +45,7 @@ struct Outcome<'a> {
 /// Runs the command.
 pub fn command(args: Args) -> Result<CommandOutput, CliError> {
     let invalid = |name: &str, error| CliError(format!("{name}: {error}"));
-    let challenge = DesignChallenge::from_toml("", &read_text(&args.challenge)?)
-        .map_err(|error| invalid(&args.challenge, error))?;
+    let challenge = built_in::challenge(&args.challenge)?;
 
     let mut submitted = None;
     if let Some(name) = &args.design {

@@ -3,6 +3,7 @@
 //! Each command has its own module and a variant of [`Command`]. It returns either a
 //! [`CommandOutput`] to print or a [`output::CliError`], which exits with code 2.
 
+mod built_in;
 mod code;
 mod compare;
 mod explore;
@@ -17,6 +18,7 @@ mod run;
 mod selection;
 mod show;
 mod simulate;
+mod starter;
 mod table;
 mod trace;
 
@@ -50,6 +52,7 @@ enum Command {
     Simulate(simulate::Args),
     Grade(grade::Args),
     Code(code::Args),
+    Starter(starter::Args),
     Compare(compare::Args),
     Lesson(lesson::Args),
     Trace(trace::Args),
@@ -66,6 +69,7 @@ fn main() -> ExitCode {
         Some(Command::Simulate(args)) => simulate::command(args),
         Some(Command::Grade(args)) => grade::command(args),
         Some(Command::Code(args)) => code::command(args),
+        Some(Command::Starter(args)) => starter::command(args),
         Some(Command::Compare(args)) => compare::command(args),
         Some(Command::Lesson(args)) => lesson::command(args),
         Some(Command::Trace(args)) => trace::command(args),

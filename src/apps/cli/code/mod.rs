@@ -8,9 +8,10 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use hb_exercises::javascript::RUN_TIMEOUT;
-use hb_exercises::{Counterexample, Exercise, Lane, Stage};
+use hb_exercises::{Counterexample, Lane, Stage};
 
 use self::process::Process;
+use crate::built_in;
 use crate::input::read_text;
 use crate::output::{CliError, CommandOutput};
 
@@ -25,15 +26,15 @@ const CLIENT_LANE: Lane = 0;
 ///
 /// The solution is a JavaScript file, or a program in any language:
 ///
-///   lab code content/exercises/broadcast --js broadcast.js
-///   lab code content/exercises/broadcast -- python3 src/apps/cli/starters/node.py
+///   lab code broadcast --js broadcast.js
+///   lab code broadcast -- python3 node.py
 ///
-/// docs/exercises.md describes the protocol that a program speaks.
+/// `lab starter` prints a program to start from, and docs/exercises.md describes its protocol.
 #[derive(Debug, clap::Args)]
 #[command(verbatim_doc_comment)]
 pub struct Args {
-    /// The exercise's folder.
-    exercise: PathBuf,
+    /// One of the book's exercises, such as broadcast, or an exercise's folder.
+    exercise: String,
     /// The stage's ID. The default is every stage, until one fails.
     #[arg(long, value_name = "ID")]
     stage: Option<String>,
@@ -67,9 +68,7 @@ enum Solution {
 
 /// Runs the command.
 pub fn command(args: Args) -> Result<CommandOutput, CliError> {
-    let exercise = Exercise::load(&|name| fs::read_to_string(args.exercise.join(name)).ok());
-    let exercise =
-        exercise.map_err(|error| CliError(format!("{}: {error}", args.exercise.display())))?;
+    let exercise = built_in::exercise(&args.exercise)?;
     let stages = select_stages(exercise.stages, args.stage.as_deref())?;
 
     let timeout = Duration::from_secs(args.timeout);

@@ -1,6 +1,6 @@
 """A starter for the coding exercises, which passes the first stage of Broadcast. Copy it, and change Node.
 
-    lab code content/exercises/broadcast -- python3 node.py
+    lab code broadcast -- python3 node.py
 
 One process plays every node. It reads one event per line, and prints one list of effects for each.
 docs/exercises.md has the details.

@@ -2,7 +2,7 @@
 //! crate that depends on `serde` (with `derive`) and `serde_json`, and change [`Node`].
 //!
 //! ```sh
-//! lab code content/exercises/broadcast -- target/debug/starter
+//! cargo build && lab code broadcast -- target/debug/YOUR_CRATE
 //! ```
 //!
 //! One process plays every node. It reads one event per line, and prints one list of effects

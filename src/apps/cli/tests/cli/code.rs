@@ -211,8 +211,10 @@ fn bad_code_gets_a_clear_error() {
 fn the_starters_in_other_languages_fail_in_the_same_run_as_javascript() {
     let python = path("src/apps/cli/starters/node.py");
     let script = path("content/exercises/broadcast/everyone.js");
+    let rust = Path::new(env!("CARGO_BIN_EXE_lab")).with_file_name("examples/starter");
+    assert!(rust.exists(), "run `cargo test` without `--test`, so that it builds the examples");
     let programs = [
-        &["--", env!("CARGO_BIN_EXE_starter")][..],
+        &["--", rust.to_str().unwrap()][..],
         &["--", "python3", python.to_str().unwrap()],
         &["--js", script.to_str().unwrap()],
     ];

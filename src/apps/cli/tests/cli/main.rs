@@ -5,6 +5,7 @@
 mod helpers;
 
 mod arguments;
+mod built_in;
 mod code;
 mod explore;
 mod grade;
