@@ -111,11 +111,24 @@ impl Ring {
 
     /// Returns up to `replicas` distinct nodes clockwise from a hash, starting with the owner.
     pub fn owners(&self, hash: u64, replicas: usize, filter: NodeFilter) -> Vec<u16> {
+        let mut owners = Vec::new();
+        self.owners_into(&mut owners, hash, replicas, filter);
+        owners
+    }
+
+    /// Like [`Ring::owners`], but replaces the contents of `owners`, for a caller with many hashes.
+    pub fn owners_into(
+        &self,
+        owners: &mut Vec<u16>,
+        hash: u64,
+        replicas: usize,
+        filter: NodeFilter,
+    ) {
         let is_eligible = |node: &Node| node.weight > 0 && (node.up || filter == NodeFilter::All);
-        let target = replicas.min(self.nodes.iter().filter(|node| is_eligible(node)).count());
-        let mut owners = Vec::with_capacity(target);
+        let target = self.nodes.iter().filter(|node| is_eligible(node)).take(replicas).count();
+        owners.clear();
         if target == 0 {
-            return owners;
+            return;
         }
 
         self.clockwise_until(hash, |index| {
@@ -125,7 +138,11 @@ impl Ring {
             }
             owners.len() == target
         });
-        owners
+    }
+
+    /// Returns the number of points that a node has on this ring, which is its weight, rounded.
+    pub fn point_count(&self, node: Node) -> u32 {
+        point_count(node, self.virtual_nodes)
     }
 
     /// Returns the position and node ID of each point, in ascending order.

@@ -96,12 +96,7 @@ impl SampledRing {
             return self.ring.nodes().to_vec();
         }
 
-        let mut points = BTreeMap::<u16, u32>::new();
-        for (_, owner) in self.ring.points() {
-            *points.entry(owner).or_default() += 1;
-        }
-
-        let weight_of = |node: &Node| points.get(&node.id).copied().unwrap_or(0);
+        let weight_of = |node: &Node| self.ring.point_count(*node);
         self.ring.nodes().iter().map(|node| Node { weight: weight_of(node), ..*node }).collect()
     }
 
