@@ -98,7 +98,10 @@ fn explain_saved(
         Some(cause) if cause.follows_storing() => {
             format!("Saved, but {name} has lost {value}.")
         }
-        Some(_) => format!("Saved, although {name} missed {value}."),
+        Some(cause) => match causes.values().filter(|other| *other == cause).count() {
+            1 => format!("Saved, although {name} missed {value}."),
+            count => format!("Saved, although {count} replicas missed {value}."),
+        },
     })
 }
 
