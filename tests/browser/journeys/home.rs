@@ -4,7 +4,7 @@ use fantoccini::key::Key;
 use serde_json::json;
 
 use crate::support::lab;
-use crate::support::session::{Session, browser};
+use crate::support::session::{Session, browser, hold_fetches};
 use crate::support::site;
 
 const CARD_HEIGHT: &str = "document.querySelector('.demo').offsetHeight";
@@ -90,5 +90,39 @@ fn chapters_have_their_own_numbers_and_the_tab_survives_a_reload() {
         session.find("#demo-tab-1[aria-selected=true]").await;
         session.reload().await;
         session.find("#demo-tab-1[aria-selected=true]").await;
+    });
+}
+
+#[test]
+fn the_picture_follows_its_slider_before_the_lab_loads_and_the_lab_takes_over_in_place() {
+    /// Lists what the scene, the number, and the message show, and where.
+    const LOOK: &str = "(figure => JSON.stringify([...figure.querySelectorAll(
+        '.scene-canvas text, .scene-actor, .value-field input, .figure-goal strong')]
+        .filter(part => part.checkVisibility({ visibilityProperty: true }))
+        .map(part => {
+            const { x, y } = part.getBoundingClientRect();
+            return [part.value ?? part.textContent, Math.round(x), Math.round(y + scrollY)];
+        })))";
+
+    browser().with_script(hold_fetches(r"\.wasm$")).run_test(|session| async move {
+        for (width, key, text) in [(390, Key::Home, "Done."), (1280, Key::End, "discarded")] {
+            session.set_viewport(width, 900).await;
+            session.goto(&session.url("/")).await;
+            session.find("html[data-early-sliders]").await;
+            session.execute("document.querySelector('.demo [type=range]').focus()").await;
+            session.press_key(key).await;
+            session.wait_for_text(".stand-in", text).await;
+            session.wait_until("the fonts are in", "document.fonts.status === 'loaded'").await;
+            let early = format!("{LOOK}(document.querySelector('.stand-in'))");
+            let early = session.eval_string(&early).await;
+
+            session.execute("window.slider = document.activeElement; release()").await;
+            session.wait_until_ready().await;
+            session.wait_until("the lab shows", "!document.querySelector('.stand-in')").await;
+            let live = format!("{LOOK}(document.querySelector('.demo .lab-mount'))");
+            assert_eq!(session.eval_string(&live).await, early);
+            session.expect("the slider is the same one", "document.activeElement === slider").await;
+            session.execute("sessionStorage.clear(); history.replaceState(null, '')").await;
+        }
     });
 }

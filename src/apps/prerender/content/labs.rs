@@ -17,7 +17,7 @@ use hb_sim::lesson::{Script, Tasks};
 use maud::PreEscaped;
 
 use super::{
-    experiments, figure_links, home, home_pictures, lab_index, lessons, places, tasks,
+    experiments, figure_links, home, home_pictures, home_stops, lab_index, lessons, places, tasks,
     week_pictures, worked_designs,
 };
 use crate::support::parallel::par_try_for_each;
@@ -126,10 +126,13 @@ impl RenderCache {
     /// Renders each of the home page's figures as its own page, so that it can load separately. The
     /// pictures on its cards are one more.
     fn render_home_figures(&self, book: &mut Book) -> Result<()> {
-        for tab in &home::TABS {
+        for (index, tab) in home::TABS.iter().enumerate() {
             let mut figure = tab.figure();
             let config = Figure { goal: Some(tab.goal()), ..text::figure_config(&figure) };
             self.render_figure_as(&mut figure, config.clone(), "")?;
+            if index == 0 {
+                book.home_stops = home_stops::render(tab, &config, self)?;
+            }
             let html = text::live_figure(&figure, &config).into_string();
             book.home_figures.push(page(tab.lab, tab.title, "", html));
         }

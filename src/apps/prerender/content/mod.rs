@@ -6,6 +6,7 @@ pub mod experiments;
 pub mod figure_links;
 pub mod home;
 pub mod home_pictures;
+mod home_stops;
 pub mod hub;
 pub mod lab_index;
 pub mod labs;

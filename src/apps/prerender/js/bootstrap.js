@@ -13,6 +13,8 @@ async function bootstrap(page) {
 
   const clearLoadingNotices = showLoadingNotices();
   keepEarlySliderValues();
+  // Without its pictures, the slider still moves, and the lab catches up.
+  standInForLab().catch(() => {});
 
   // On a slow connection, the lab that a page opens on would otherwise wait for code that it doesn't use. The
   // page has to handle any fragment but a lesson's step, because it may name a run.

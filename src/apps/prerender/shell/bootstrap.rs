@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use hb_book::html;
 use hb_components::dom::release::LoadFailure;
-use hb_components::hydrate::hydration_guard::ELEMENT_COUNT_ATTR;
+use hb_components::hydrate::hydration_guard::{ELEMENT_COUNT_ATTR, STAND_IN_CLASS};
 use hb_components::site::lab_loader::{
     FAILED_EVENT, FIRST_ATTR, FIRST_LOADED_EVENT, LAB_ATTR, LABS_SCRIPT_HASH_META,
     LABS_SCRIPT_META, LABS_WASM_HASH_META, LESSON_ATTR, READY_ATTR, REQUESTED_FLAG, TASKS_ATTR,
@@ -24,6 +24,9 @@ use crate::support::compact::strip_comments;
 
 /// Selects the lab that a page opens on, which loads before the page bundle.
 const OPENING_LAB: &str = ".home .lab-mount, .lab-page .lab-mount, .lesson-page .lab-mount";
+
+/// The name of the home page's `<meta>` tag for the pictures of its slider's stops.
+pub const STOPS_META: &str = "home-stops";
 
 /// Why no bundle starts from a `file:` URL, and what to do instead.
 const OPENED_AS_FILE_MESSAGE: &str = "The book was opened as a file, and labs and search need a \
@@ -47,6 +50,8 @@ pub fn script(page: &Script) -> Markup {
         json!([LABS_SCRIPT_META, LABS_SCRIPT_HASH_META, LABS_WASM_HASH_META]).to_string();
     let names = [
         ("$OPENING_LAB", OPENING_LAB),
+        ("$STOPS_META", STOPS_META),
+        ("$STAND_IN", STAND_IN_CLASS),
         ("$WANTED", WANTED_ATTR),
         ("$READY", READY_ATTR),
         ("$LOADING_MESSAGE", LOADING_MESSAGE),
@@ -58,7 +63,10 @@ pub fn script(page: &Script) -> Markup {
         ("$LABS_FAILED", FAILED_EVENT),
         ("$PAGE_FAILED", PAGE_FAILED_EVENT),
     ];
-    let source = strip_comments(include_str!("../js/bootstrap.js"));
+    let source = strip_comments(concat!(
+        include_str!("../js/bootstrap.js"),
+        include_str!("../js/stand_in.js")
+    ));
     let source = names.iter().fold(source, |source, (name, value)| source.replace(name, value));
 
     let error_handler = startup_error_handler();

@@ -39,6 +39,7 @@ pub fn write_data(book: &Book, dir: &Path) -> Result<()> {
         write_atomic(dir, &problem.data, json(interview)?)?;
     }
 
+    write_atomic(dir, &book.home_stops_file, json(&book.home_stops)?)?;
     write_atomic(dir, &book.contents.check, json(&book.check)?)?;
     write_atomic(dir, &book.contents.curriculum, json(&book.curriculum)?)?;
     write_atomic(dir, &book.contents.courses, json(&book.courses)?)?;
@@ -83,6 +84,7 @@ pub fn assign_file_names(book: &mut Book, mode: BuildMode) -> Result<()> {
         page.card.data = file_name(&format!("home-{}", page.card.slug), &|| json(&*page))?;
         book.contents.home_figures.push(page.card.clone());
     }
+    book.home_stops_file = file_name("home-stops", &|| json(&book.home_stops))?;
 
     for (problem, interview) in book.curriculum.worked_designs.iter_mut().zip(&book.interviews) {
         problem.data = file_name(&format!("interview-{}", problem.slug), &|| json(interview))?;

@@ -312,6 +312,9 @@ impl Pages<'_> {
         Parts {
             head_script: maud::html! {
                 (lab_files)
+                @if head.path == "/" {
+                    meta name=(bootstrap::STOPS_META) content=(self.book.home_stops_file);
+                }
                 @if let Some(repository) = &self.site.repository {
                     meta name=(REPOSITORY_META) content=(repository.join(""));
                 }

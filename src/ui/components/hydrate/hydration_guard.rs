@@ -15,6 +15,9 @@ use crate::site::lab_loader::FIRST_ATTR;
 /// The attribute that holds an element's number of prerendered descendants.
 pub const ELEMENT_COUNT_ATTR: &str = "data-elements";
 
+/// The class of a picture that covers a lab until it's ready. Hydration never looks inside it.
+pub const STAND_IN_CLASS: &str = "stand-in";
+
 /// Counts the elements in HTML that we rendered ourselves, where `<` followed by a letter always
 /// opens a tag.
 #[must_use]
@@ -35,8 +38,11 @@ pub fn is_unmodified(element: &Element) -> bool {
     let (lab_before, lab_now) =
         lab.and_then(|lab| Some((recorded(&lab, FIRST_ATTR)?, count(&lab)))).unwrap_or_default();
 
+    let stand_in = element.get_elements_by_class_name(STAND_IN_CLASS).item(0);
+    let added = stand_in.map_or(0, |stand_in| 1 + count(&stand_in));
+
     recorded(element, ELEMENT_COUNT_ATTR)
-        .is_none_or(|expected| expected + lab_now == count(element) + lab_before)
+        .is_none_or(|expected| expected + lab_now + added == count(element) + lab_before)
 }
 
 /// Replaces the element with a freshly fetched prerendered copy and returns the copy, preserving

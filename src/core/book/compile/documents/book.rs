@@ -49,6 +49,10 @@ pub struct Book {
     /// The figure of each of the home page's tabs, and then the pictures on its cards. Filled in by
     /// the prerenderer.
     pub home_figures: Vec<Page>,
+    /// The first of those figures at each stop of its slider. Filled in by the prerenderer.
+    pub home_stops: BTreeMap<String, String>,
+    /// The data file that holds them.
+    pub home_stops_file: String,
     /// What a study plan can schedule. Filled in by the prerenderer.
     pub curriculum: Curriculum,
     /// The quizzes of the short check, in the order to ask them.
