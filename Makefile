@@ -12,7 +12,7 @@ XTASK = @cargo xtask
 endif
 
 .NOTPARALLEL:
-.PHONY: help setup serve dev dist release check stills test test-experiments test-firefox test-hosts test-listings test-mutants test-postgres test-release ci unit browser corpus lint fmt doc fuzz bench bench-pages clean
+.PHONY: help setup serve dev dist release check stills test test-experiments test-firefox test-hosts test-listings test-mutants test-postgres test-release ci unit browser corpus lint fmt doc fuzz bench bench-lab bench-pages clean
 
 # These are run again after every edit.
 dev stills: export CARGO_INCREMENTAL = 1
@@ -86,8 +86,11 @@ doc: ## build the API documentation in target/doc
 fuzz: ## fuzz the link and history parsers (MINUTES=10)
 	$(XTASK) fuzz "$(MINUTES)"
 
-bench: ## measure simulation throughput and frame times
+bench: ## measure the simulations, the release and local sites, and the lab command
 	$(XTASK) bench
+
+bench-lab: ## measure only the lab command
+	$(XTASK) bench-lab
 
 bench-pages: ## compare page load times with mdBook and VitePress (RUNS=5, DIST=, ONLY=)
 	$(XTASK) bench-pages "$(RUNS)" "$(DIST)" "$(ONLY)"

@@ -6,6 +6,7 @@ use std::path::Path;
 use anyhow::{Result, ensure};
 use xshell::cmd;
 
+use crate::bench_lab;
 use crate::files::{self, target_dir};
 use crate::process::{Background, free_port, run_silently, shell, step};
 use crate::serve::Server;
@@ -20,11 +21,28 @@ const BROTLI_QUALITY: &str = "11";
 const PARTS: [&[&str]; 3] = [
     &["book", "mdbook", "vitepress"],
     &["gzip", "br"],
-    &["home", "clocks", "longest", "next", "figure", "slider", "saving"],
+    &[
+        "home", "clocks", "longest", "next", "figure", "slider", "saving", "steps", "cancel",
+        "notebook",
+    ],
 ];
 
+/// The parts of the page benchmark that time what a reader does once a page has loaded.
+const INTERACTIONS: &str = "book gzip saving steps cancel notebook";
+
+/// Measures the simulations, and then each way to use them: the release site, the site of
+/// `make serve`, and `lab`.
+pub fn all() -> Result<()> {
+    simulations()?;
+    for profile in [Profile::Release, Profile::Local] {
+        site::build(profile)?;
+        pages(3, &profile.site_dir().to_string_lossy(), INTERACTIONS)?;
+    }
+    bench_lab::run()
+}
+
 /// Measures simulation throughput, natively and in WebAssembly, and the frame times of the labs.
-pub fn simulations() -> Result<()> {
+fn simulations() -> Result<()> {
     let chrome = Chrome::find()?;
     let simpy = tools::simpy()?;
     site::build(Profile::Release)?;

@@ -7,6 +7,7 @@
 )]
 
 mod bench;
+mod bench_lab;
 mod bundles;
 mod checks;
 mod chunks;
@@ -74,7 +75,8 @@ fn run(args: &[&str]) -> Result<()> {
         ["corpus"] => bail!("run `make corpus CORPUS=<dir>`; docs/testing.md lists the files"),
         ["corpus", corpus] => checks::corpus(Path::new(corpus)),
         ["fuzz", minutes] => checks::fuzz(number("MINUTES", minutes)?),
-        ["bench"] => bench::simulations(),
+        ["bench"] => bench::all(),
+        ["bench-lab"] => bench_lab::run(),
         ["bench-pages", runs, dist, only] => bench::pages(number("RUNS", runs)?, dist, only),
         _ => bail!("unknown task `{}`; see `make help`", args.join(" ")),
     }

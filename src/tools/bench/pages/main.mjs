@@ -7,10 +7,13 @@
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { join } from "node:path";
+import { cancel } from "./cancel.mjs";
 import { lighthouse } from "./lighthouse.mjs";
+import { notebook } from "./notebook.mjs";
 import { firstFigure, firstSlider, nextChapter, untilReadable } from "./reader.mjs";
 import { saving } from "./saving.mjs";
 import { sizes } from "./sizes.mjs";
+import { flagshipSteps, heaviestSteps } from "./steps.mjs";
 import { table } from "./table.mjs";
 
 const [work, home, chromium, runs, output, ...parts] = process.argv.slice(2);
@@ -80,6 +83,15 @@ for (const [site, encoding, address] of served) {
         `${action}: ${ms.toFixed(1)} ms with a year's data, ${empty[action].toFixed(1)} ms with none`,
       );
   }
+
+  // These don't depend on the encoding.
+  if (site === "book" && parts.includes("steps")) {
+    report.steps ??= await flagshipSteps(tools, address);
+    report.heaviest ??= await heaviestSteps(tools, address);
+  }
+  if (site === "book" && parts.includes("cancel")) report.cancel ??= await cancel(tools, address);
+  if (site === "book" && parts.includes("notebook"))
+    report.notebook ??= await notebook(tools, address);
 
   if (site === "book" && parts.includes("slider")) {
     for (const [page, path] of Object.entries({ home: "", "quorum lab": "lab/quorum/" }))

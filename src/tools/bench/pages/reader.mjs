@@ -1,8 +1,8 @@
 // Measures user-visible load times in Chromium over the DevTools protocol.
 import { IDLE, openUntilIdle, withPage } from "./browser.mjs";
 import { spread } from "./figures.mjs";
+import { PHONE, SLOWDOWN } from "./tasks.mjs";
 
-const PHONE = { width: 360, height: 740 };
 const LAPTOP = { width: 1280, height: 800 };
 /** Lighthouse's "Slow 4G" preset. Throughput is in bytes per second and latency in milliseconds. */
 const NETWORK = {
@@ -11,7 +11,7 @@ const NETWORK = {
   uploadThroughput: 750_000 / 8,
   latency: 150,
 };
-const PROCESSOR = { rate: 4 };
+const PROCESSOR = { rate: SLOWDOWN };
 /** How long the pointer hovers over a link before clicking, in milliseconds. */
 const HOVER = 200;
 /** Selects the next-chapter link on each of the three sites. */
@@ -56,7 +56,13 @@ export async function firstSlider(tools, url) {
   for (let run = 0; run < tools.runs; run += 1)
     runs.push(await withPage(tools, (page) => openCold(page, url)));
   const times = runs.map(({ time }) => time);
-  return { bytes: Math.max(...runs.map(({ bytes }) => bytes)), times, ...spread(times) };
+  const standIns = runs.flatMap(({ standIn }) => standIn ?? []);
+  return {
+    bytes: Math.max(...runs.map(({ bytes }) => bytes)),
+    times,
+    ...spread(times),
+    standIn: standIns.length ? spread(standIns) : null,
+  };
 }
 
 async function openCold(page, url) {
@@ -69,6 +75,7 @@ async function openCold(page, url) {
         const entries = performance.getEntries().filter((entry) => entry.transferSize);
         done({
           time: performance.now(),
+          standIn: performance.getEntriesByName("stand-in-ready")[0]?.startTime,
           bytes: entries.reduce((sum, entry) => sum + entry.transferSize, 0),
         });
       }).observe(document, { subtree: true, attributeFilter: ["data-ready"] }),

@@ -2,6 +2,8 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { withPage } from "./browser.mjs";
+import { spread } from "./figures.mjs";
+import { busyTime, open } from "./tasks.mjs";
 
 const YEAR = new URL("../../../../tests/fixtures/year-format-1.json.gz", import.meta.url);
 /** The least that gives a reader flashcards: a chapter that they have read. */
@@ -15,28 +17,11 @@ const INTERVIEW = "interview/?problem=online-store&minutes=45&view=new";
 const KEYSTROKES = 40;
 const ANSWERS = 8;
 
-/** Returns the main thread's time for each of `count` calls of `act`, in milliseconds. */
-async function cost(page, count, act) {
-  const busy = async () => (await page.metrics()).TaskDuration * 1000;
-  const paint = () =>
-    page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
-
+/** Returns the median time of `count` actions, in milliseconds. `prepare` returns each one. */
+async function cost(page, count, prepare) {
   const times = [];
-  for (let index = 0; index < count; index++) {
-    const action = await act();
-    await paint();
-    const before = await busy();
-    await action();
-    await paint();
-    times.push((await busy()) - before);
-  }
-  return times.sort((a, b) => a - b)[Math.floor(count / 2)];
-}
-
-async function open(page, url) {
-  await page.goto(url);
-  await page.waitForSelector("html[data-ready]");
-  await page.waitForNetworkIdle();
+  for (let index = 0; index < count; index++) times.push(await busyTime(page, await prepare()));
+  return spread(times).median;
 }
 
 async function keystroke(page, address) {

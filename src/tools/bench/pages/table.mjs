@@ -38,13 +38,33 @@ export function table(report, say) {
   for (const { encoding, median, min, max } of report.figure)
     say(`  ${encoding}: ${seconds(median)} (${seconds(min)}–${seconds(max)})`);
   if (report.slider.length) say("\nTime from opening a page until its first slider works");
-  for (const { page, encoding, bytes, median, min, max } of report.slider) {
+  for (const { page, encoding, bytes, median, min, max, standIn } of report.slider) {
     say(
       `  ${page}, ${encoding}: ${seconds(median)} (${seconds(min)}–${seconds(max)}), ${kilobytes(bytes)}`,
     );
+    if (standIn) say(`    its picture follows it after ${seconds(standIn.median)}`);
   }
+  interactions(report, say);
   for (const [kind, files] of Object.entries(report.sizes)) sizes(kind, files, say);
   if (report.pages.some(({ site }) => site === "book")) failed(report.pages, say);
+}
+
+function interactions({ steps, heaviest, cancel, notebook }, say) {
+  if (steps) say("\nMain-thread time for one step of a slider");
+  for (const { lab, step } of steps ?? []) say(`  ${lab}: ${step.toFixed(1)} ms`);
+
+  if (heaviest) say("\nLongest task for a step with every slider at its maximum, throttled");
+  for (const { lab, longest } of heaviest ?? [])
+    say(`  ${lab}: ${longest ? milliseconds(longest) : "under 50 ms"}`);
+
+  if (cancel) {
+    const { median, min, max } = cancel;
+    say(`\nFrom Cancel to the next paint: ${milliseconds(median)} (${min.toFixed(0)}–${max.toFixed(0)})`);
+  }
+
+  if (notebook) say("\nHighlights: longest task to open (throttled), scroll step, and keystroke");
+  for (const { page, entries, opening, scrolling, keystroke } of notebook ?? [])
+    say(`  ${page}, ${entries}: ${[opening, scrolling, keystroke].map(milliseconds).join(", ")}`);
 }
 
 function row(say, name, cells) {

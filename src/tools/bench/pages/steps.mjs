@@ -1,0 +1,82 @@
+// Measures one step of a lab's sliders, as the lab opens and with every slider at its maximum.
+import { withPage } from "./browser.mjs";
+import { spread } from "./figures.mjs";
+import { busyTime, longestTask, open, PHONE, recordTasks, settle } from "./tasks.mjs";
+
+const FLAGSHIPS = ["clock-skew", "quorum", "hash-ring", "saga"];
+const STEPS = 40;
+const SLIDER = ".parameter:not([hidden]) > [type=range]:enabled";
+
+async function openLab(page, address, lab) {
+  await open(page, `${address}lab/${lab}/`);
+  await page.waitForSelector(".lab-mount[data-ready]");
+  await page.evaluate(() => {
+    const scrubber = document.querySelector(".scrubber");
+    if (!scrubber) return;
+    scrubber.value = scrubber.max;
+    scrubber.dispatchEvent(new Event("input", { bubbles: true }));
+  });
+}
+
+/** Opens the list of all settings, which has each slider once, and returns its sliders. */
+async function allSliders(page) {
+  await page.$eval("[aria-controls=settings-panel]", (tab) => tab.click());
+  await page.waitForSelector(".lab-parameters");
+  await settle(page);
+  return page.$$(`.lab-parameters ${SLIDER}`);
+}
+
+/** Moves a slider by a number of steps, or as far as it goes, with the event that a key sends. */
+function move(slider, steps) {
+  return slider.evaluate((input, steps) => {
+    input.value = Number(input.value) + steps * Number(input.step);
+    input.dispatchEvent(new Event("input", { bubbles: true }));
+  }, steps);
+}
+
+/** Returns the median main-thread time for a step of each flagship lab's first slider. */
+export function flagshipSteps(tools, address) {
+  return withPage(tools, async (page) => {
+    await page.setViewport(PHONE);
+    const rows = [];
+    for (const lab of FLAGSHIPS) {
+      await openLab(page, address, lab);
+      const slider = (await page.$(`.lab-main-controls ${SLIDER}`)) ?? (await allSliders(page))[0];
+
+      const times = [];
+      for (let step = 0; step < STEPS; step++)
+        times.push(await busyTime(page, () => move(slider, step % 4 < 2 ? 1 : -1)));
+      rows.push({ lab, step: spread(times).median });
+    }
+    return rows;
+  });
+}
+
+/** Returns each lab's longest task for a step down and up from the maximum, the longest first. */
+export function heaviestSteps(tools, address, only) {
+  return withPage(tools, async (page) => {
+    await page.setViewport(PHONE);
+    await recordTasks(page);
+    await open(page, `${address}labs/`);
+    const paths = await page.$$eval("main a", (links) => links.map((link) => link.pathname));
+    const labs = new Set(paths.flatMap((path) => path.match(/\/lab\/([^/]+)/)?.[1] ?? []));
+
+    const rows = [];
+    for (const lab of only ?? labs) {
+      await openLab(page, address, lab);
+      const sliders = await allSliders(page);
+      for (const slider of sliders) {
+        await move(slider, Number.MAX_SAFE_INTEGER);
+        await settle(page);
+      }
+
+      // The first setting is a lab's main one, and any step simulates the whole run again.
+      const [first] = sliders;
+      if (!first) continue;
+      const down = await longestTask(page, () => move(first, -1));
+      const up = await longestTask(page, () => move(first, 1));
+      rows.push({ lab, longest: Math.max(down, up) });
+    }
+    return rows.sort((a, b) => b.longest - a.longest);
+  });
+}
