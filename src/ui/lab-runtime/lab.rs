@@ -94,10 +94,10 @@ pub fn view(playable: Playable, run: &str, layout: Layout, caption: AnyView) -> 
     provide_context(ExtraControls(Callback::new(move |()| {
         (move || selected.get().map(|view| controls::view(state, &view))).into_any()
     })));
-    provide_context(LooksTheSame(Callback::new(move |other| {
+    provide_context(LooksTheSame(Callback::new(move |(other, history)| {
         let context = state.context.get_untracked();
         let view = selected.get_untracked();
-        view.is_some_and(|view| view.looks_the_same(&context, &Context::simulate(&other)))
+        view.is_some_and(|view| view.looks_the_same(&context, &Context::new(&other, history)))
     })));
     let related = views.related;
     provide_context(GuideFooter(Callback::new(move |()| {
@@ -193,6 +193,7 @@ impl LabState {
     fn visualization(self, view: &View, editors: Editors) -> Visualization {
         let View { id, name, hint, legend, hidden_controls, .. } = *view;
         let keep_mounted = matches!(view.body, Body::Editor(_));
+        let is_picture = matches!(view.body, Body::Picture(_));
 
         let view = view.clone();
         let render = Callback::new(move |()| match &view.body {
@@ -200,6 +201,6 @@ impl LabState {
             Body::Tables(tables) => tables::view(self, tables.clone()),
             Body::Editor(editor) => editors.view(*editor, id),
         });
-        Visualization { id, name, render, hint, keep_mounted, legend, hidden_controls }
+        Visualization { id, name, render, hint, keep_mounted, is_picture, legend, hidden_controls }
     }
 }

@@ -1,5 +1,7 @@
 //! Renders a view's picture, with its targets and its drag handles.
 
+use std::sync::Arc;
+
 use hb_components::controls::drag_handle::{DragRange, DragSlider};
 use hb_components::diagrams::scene::{Binding, Role, SceneView};
 use hb_components::draw::shape::svg;
@@ -57,7 +59,15 @@ fn original_stats(state: LabState, view: &View) -> Signal<Vec<Stat>> {
     let playback = state.playback;
     // The reader's actions stay, or a fix would be compared with a run that had nothing to fix.
     let original_run = Memo::new(move |_| playback.whole_run().with_settings_of(&start.opened()));
-    let original = Memo::new(move |_| Shared::new(Context::simulate(&original_run.read())));
+    // It's read while it's still the run on screen, so that it needn't be simulated again.
+    let original = Memo::new(move |_| {
+        let run = original_run.read();
+        if *run != playback.whole_run_untracked() {
+            return Shared::new(Context::simulate(&run));
+        }
+        let history = Arc::clone(&playback.history_handle.read_untracked().inner);
+        Shared::new(Context::new(&run, history))
+    });
 
     // The start, and the actions that were last shown with its settings. With any other actions,
     // “was” would introduce a number that the reader has never seen.
@@ -72,7 +82,11 @@ fn original_stats(state: LabState, view: &View) -> Signal<Vec<Stat>> {
     let stats = Memo::new(move |_| {
         let run = playback.whole_run();
         let was_seen = last_seen.with(|(_, actions)| *actions == run.actions);
-        if playback.playing.get() || !was_seen || *original_run.read() == run {
+        let is_unchanged = *original_run.read() == run;
+        if is_unchanged {
+            original.with(|_| ());
+        }
+        if playback.playing.get() || !was_seen || is_unchanged {
             return Vec::new();
         }
 

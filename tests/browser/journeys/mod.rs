@@ -13,6 +13,7 @@ mod everyday_use;
 mod experiment;
 mod figure_links;
 mod groups;
+mod heavy_runs;
 mod home;
 mod hub;
 mod lab_cache;

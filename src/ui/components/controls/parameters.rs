@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use super::drag::Drag;
+use super::drag::{self, Drag};
 use super::value_field::ValueField;
 use crate::hydrate::control_group::until_hydrated;
 use crate::hydrate::hydration_boundary::HydrationBoundary;
@@ -197,6 +197,7 @@ fn help_id(control_id: &str) -> String {
 /// The state of a parameter in the current run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct ParameterState {
+    /// The latest value, even if the simulation is behind.
     value: i64,
     /// In the workbench, the value that it has been changed from.
     earlier: Option<i64>,
@@ -208,7 +209,7 @@ struct ParameterState {
 impl ParameterState {
     fn read(playback: Playback, start: Option<RunStart>, parameter: &Parameter) -> Self {
         Self {
-            value: playback.value(parameter),
+            value: playback.pending_value(parameter).unwrap_or_else(|| playback.value(parameter)),
             earlier: start.and_then(|start| start.earlier_value(parameter)),
             upper_bound: playback.upper_bound(parameter),
             is_relevant: playback.is_parameter_active(parameter),
@@ -354,10 +355,9 @@ impl Input {
             _ => state.value,
         };
 
-        // During a drag, the thumb follows the pointer even if the simulation is behind.
         let drag = Drag::new(playback, parameter);
         let is_pressed = StoredValue::new(false);
-        let shown = move || drag.pending.get().unwrap_or_else(|| value(state.get()));
+        let shown = move || value(state.get());
         let value_text = move || parameter.display(shown());
         let position = move || slider.position(shown()).to_string();
         let on_input = move |event: leptos::ev::Event| {
@@ -377,9 +377,7 @@ impl Input {
         let on_pointer_down = move |_| {
             is_pressed.set_value(true);
             drag.begin();
-            let latest =
-                untrack(|| drag.pending.get().unwrap_or_else(|| playback.value(parameter)));
-            value_before_touch.set_value(Some(latest));
+            value_before_touch.set_value(Some(state.get_untracked().value));
         };
         let on_pointer_cancel = move |event: leptos::ev::PointerEvent| {
             is_pressed.set_value(false);
@@ -398,8 +396,7 @@ impl Input {
         let nudge = move |name: &'static str, icon: Icon, direction: i64| {
             let on_click = move |_| {
                 let current = untrack(|| ParameterState::read(playback, None, parameter));
-                let position =
-                    slider.position(drag.pending.get_untracked().unwrap_or(value(current)));
+                let position = slider.position(value(current));
                 let position = nudged_position(
                     position,
                     step,
@@ -492,7 +489,7 @@ impl Input {
         let Self { playback, parameter, state, id, .. } = self;
         let is_on = move || state.get().value != 0;
         let on_change = move |event: leptos::ev::Event| {
-            playback.set(parameter, i64::from(event_target_checked(&event)));
+            drag::choose(playback, parameter, i64::from(event_target_checked(&event)));
         };
 
         view! {
@@ -551,7 +548,7 @@ impl Input {
             let option_id = event_target_value(&event);
             let index = options.iter().position(|option| option.id == option_id);
             if let Some(index) = index.and_then(|index| i64::try_from(index).ok()) {
-                playback.set(parameter, index);
+                drag::choose(playback, parameter, index);
             }
         };
 

@@ -1,11 +1,14 @@
 //! What decides the workbench's run, but isn't shown by its main controls: other changed settings,
 //! the reader's actions, safety rules that are off, and the scenario's own settings.
 
+use std::sync::Arc;
+
 use hb_sim::action_text::{describe_action_in, describe_skipped, describe_time};
 use hb_sim::origin::Change;
-use hb_sim::{Action, Parameter, Run};
+use hb_sim::{Action, DynHistory, Parameter, Run};
 use hb_theory::prose::count;
 use leptos::prelude::*;
+use leptos::task::spawn_local;
 
 use super::address::once_settled;
 use super::main_controls::MainControls;
@@ -15,6 +18,7 @@ use crate::kit::fold::Fold;
 use crate::kit::popover::{self, Popover};
 use crate::panels::guide::Guide;
 use crate::player::playback::Playback;
+use crate::player::simulation::Simulation;
 use crate::player::start::RunStart;
 use crate::reactive::drag_state::DragState;
 
@@ -27,7 +31,7 @@ const LIST_ID: &str = "lab-changes";
 
 /// Context: returns whether the selected view shows another run just as it shows the current one.
 #[derive(Clone, Copy, Debug)]
-pub struct LooksTheSame(pub Callback<Run, bool>);
+pub struct LooksTheSame(pub Callback<(Run, Arc<dyn DynHistory>), bool>);
 
 /// How the run differs from its scenario.
 #[derive(Clone, Copy)]
@@ -82,17 +86,25 @@ impl Changes {
             let original = self.start.run.get();
             self.playback.visualization.track();
             self.ineffective.maybe_update(|settings| !std::mem::take(settings).is_empty());
-            if drag.is_dragging() || self.is_asking.get() {
+            if drag.is_dragging() || self.is_asking.get() || self.playback.is_simulating() {
                 return;
             }
 
-            once_settled(move || {
-                let mut changed = run.settings_changed_from(&original);
-                changed.truncate(MAX_TESTED);
-                changed
-                    .retain(|&each| looks_the_same.run(run.with(each, original.config.get(each))));
-                self.ineffective.set(changed);
-            });
+            // Any rerun of this effect disposes of this, which ends the tests.
+            let is_current = StoredValue::new(());
+            let test = async move {
+                let mut ineffective = Vec::new();
+                for setting in run.settings_changed_from(&original).into_iter().take(MAX_TESTED) {
+                    let other = run.with(setting, original.config.get(setting));
+                    let history = Simulation::new(&other).finish(|_| !is_current.is_disposed());
+                    let Some(history) = history.await else { return };
+                    if looks_the_same.run((other, history)) {
+                        ineffective.push(setting);
+                    }
+                }
+                self.ineffective.set(ineffective);
+            };
+            once_settled(move || spawn_local(test));
         });
     }
 

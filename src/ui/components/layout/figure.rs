@@ -95,7 +95,11 @@ pub fn view(
 
     view! {
         <figure class="lab inline-lab" data-lab=playback.lab.id node_ref=element>
-            <div class="lab-stage" data-view=name>
+            <div
+                class="lab-stage"
+                data-view=name
+                aria-busy=move || playback.is_simulating().then_some("true")
+            >
                 <HydrationBoundary>
                     {visualization.as_ref().map(Visualization::draw)}
                 </HydrationBoundary>

@@ -12,7 +12,7 @@ use crate::dom::{details, focus, query, scroll};
 use crate::hydrate::control_group::ControlGroup;
 use crate::hydrate::hydration_boundary::HydrationBoundary;
 use crate::kit::icon::Icon;
-use crate::panels::analysis;
+use crate::panels::analysis::{self, BatchIsOpen};
 use crate::panels::event_log::EventLog;
 use crate::panels::guide::{Guide, TaskList};
 use crate::panels::last_run::LastRun;
@@ -56,6 +56,7 @@ impl Section {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Sections {
     open: RwSignal<Option<Section>>,
+    batch_is_open: BatchIsOpen,
 }
 
 impl Sections {
@@ -67,7 +68,15 @@ impl Sections {
             move || open.get().map(Section::id).unwrap_or_default().to_owned(),
             move |saved| open.set(Section::ALL.into_iter().find(|section| section.id() == saved)),
         );
-        Self { open }
+
+        let batch_is_open = BatchIsOpen::default();
+        provide_context(batch_is_open);
+        Self { open, batch_is_open }
+    }
+
+    /// Returns whether a batch's plots are on screen, which need more room than the other sections.
+    pub(super) fn shows_batch(self) -> bool {
+        self.open.get() == Some(Section::Analyze) && self.batch_is_open.0.get()
     }
 
     /// Renders the tabs and the sections. A section's slow parts aren't rendered until it's opened,

@@ -92,11 +92,15 @@ pub(super) fn Workbench(
         }
     };
 
+    // The stylesheet could work out `shows-picture` and `shows-batch` with `:has()`, but Chromium
+    // would then restyle the whole workbench on each step of a slider.
     view! {
         <section
             class="lab lab-layout workbench"
             class:lab-fullscreen=move || full_screen.is_active()
             class:is-presenting=move || full_screen.is_minimal()
+            class:shows-picture=move || stage.selected().is_some_and(|view| view.is_picture)
+            class:shows-batch=move || sections.shows_batch()
             class:is-asking=move || guide.is_predicting()
             class:is-voting=move || full_screen.is_minimal() && guide.question.is_open(playback)
             node_ref=full_screen.element

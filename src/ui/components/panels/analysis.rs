@@ -15,6 +15,10 @@ pub type AnalysisView = fn(Playback) -> AnyView;
 #[derive(Clone, Copy, Debug)]
 pub struct AnalysisLoader(pub fn() -> LocalBoxFuture<'static, Option<AnalysisView>>);
 
+/// Context: whether the batch panel is unfolded.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct BatchIsOpen(pub RwSignal<bool>);
+
 /// Renders the panels.
 #[must_use]
 pub fn view(playback: Playback) -> AnyView {

@@ -151,6 +151,7 @@ impl Playback {
         // The selected item may not exist in the new run.
         self.selection.set(ActionTarget::World);
         self.seek(run.cursor);
+        self.pending.cancel();
         *self.load_count.write() += 1;
         self.spec.set(run.clone());
         // Set this last, because the default speed depends on the run's length.
@@ -212,6 +213,10 @@ impl Playback {
 
     /// Undoes the last thing that the reader did.
     pub fn undo(&self) {
+        if self.pending.cancel() {
+            return self.announce("Last change undone.");
+        }
+
         match self.undo_stack.try_update(UndoStack::pop).flatten() {
             None => {}
             Some(UndoEntry::Edited { before, .. }) => {

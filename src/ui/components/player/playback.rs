@@ -11,6 +11,7 @@ use super::announcer::Announcement;
 use super::cursor::Cursor;
 use super::figure_config::Figure;
 pub use super::history_handle::HistoryHandle;
+use super::pending::Pending;
 pub use super::speed::Speed;
 use super::speed::default_speed;
 use super::undo::{EditKind, UndoStack};
@@ -20,8 +21,8 @@ use hb_sim::action_text;
 use hb_sim::origin::Origin;
 use hb_sim::protocol::faults;
 use hb_sim::{
-    Action, ActionKind, ActionTarget, DynHistory, History, Lab, Micros, ParamKey, ParamValue,
-    Parameter, Run, Slices, World, link,
+    Action, ActionKind, ActionTarget, History, Lab, Micros, ParamKey, ParamValue, Parameter, Run,
+    World, link,
 };
 use hb_theory::prose::count;
 
@@ -100,7 +101,7 @@ pub struct Playback {
     pub origin: RwSignal<Origin>,
     /// The run's seed, configuration, and actions. Its cursor is unused.
     pub(super) spec: RwSignal<Run>,
-    prepare: StoredValue<Prepare>,
+    pub(super) pending: Pending,
     restart: Option<Restart>,
     pub(crate) undo_stack: RwSignal<UndoStack>,
     /// The current position. It is stored separately from the run because it changes during
@@ -145,9 +146,6 @@ pub struct Playback {
 /// See [`Playback::with_restart`].
 type Restart = fn(&Run, &Run) -> Option<Run>;
 
-/// See [`Playback::prepare`].
-type Prepare = Box<dyn Fn(Run) -> Option<Slices<()>> + Send + Sync>;
-
 impl Playback {
     /// Opens a lab with a run in link syntax, such as `scenario=fast-clock`.
     ///
@@ -161,24 +159,9 @@ impl Playback {
         };
         let spec = RwSignal::new(run.clone());
 
-        // A history that `prepare` has simulated ahead of time, and the run that it belongs to.
-        let prepared = StoredValue::new(None::<(Run, Arc<dyn DynHistory>)>);
-        let history_handle = Memo::new(move |_| {
-            let run = spec.read();
-            let history = match prepared.write_value().take() {
-                Some((prepared_run, history)) if prepared_run == *run => history,
-                _ => (lab.engine.history)(&run),
-            };
-            Shared::new(HistoryHandle::new(history))
-        });
-        let prepare = move |run: Run| -> Option<Slices<()>> {
-            let mut slices = (lab.engine.history_in_slices)(&run)?;
-            Some(Box::new(move || {
-                let history = slices()?;
-                prepared.set_value(Some((run.clone(), history)));
-                Some(())
-            }))
-        };
+        let pending = Pending::default();
+        let history_handle =
+            Memo::new(move |_| Shared::new(HistoryHandle::new(pending.history_of(&spec.read()))));
 
         let cursor = Cursor::new(run.cursor, history_handle);
         let initial_run = RwSignal::new(run);
@@ -194,7 +177,7 @@ impl Playback {
                 place: None,
             }),
             spec,
-            prepare: StoredValue::new(Box::new(prepare)),
+            pending,
             restart: None,
             undo_stack: RwSignal::default(),
             history_handle,
@@ -360,7 +343,7 @@ impl Playback {
     /// Returns whether there is a change to undo.
     #[must_use]
     pub fn can_undo(&self) -> bool {
-        self.undo_stack.with(|undo_stack| !undo_stack.is_empty())
+        self.undo_stack.with(|undo_stack| !undo_stack.is_empty()) || self.is_simulating()
     }
 
     /// Returns whether the run differs from the one that was opened last.
@@ -413,13 +396,6 @@ impl Playback {
     /// Returns the run without its cursor, and without subscribing to it.
     pub(crate) fn spec_untracked(&self) -> Run {
         self.spec.get_untracked()
-    }
-
-    /// Simulates the run with this parameter value ahead of time, so that setting it next is quick.
-    /// Returns `None` if the lab has nothing slow to do.
-    pub(crate) fn prepare(&self, parameter: &Parameter, value: i64) -> Option<Slices<()>> {
-        let run = self.spec.get_untracked().with_effective(parameter, value);
-        self.prepare.with_value(|prepare| prepare(run))
     }
 
     /// Changes settings on the lab's behalf. Undo reverts the user's last change, and keeps these.

@@ -13,6 +13,9 @@ const MAX_SHORT_CHARS: usize = 100;
 /// The number of characters that fit in the three lines of a workbench's headline on a phone.
 const MAX_HEADLINE_CHARS: usize = 140;
 
+/// What replaces the outcome while a heavy run is simulated.
+const SIMULATING: &str = "Simulating…";
+
 /// Context: text that replaces the outcome while the user is inspecting something else.
 #[derive(Clone, Copy, Debug)]
 pub struct OutcomeOverride(pub Memo<Option<String>>);
@@ -29,7 +32,8 @@ pub fn OutcomeLine(
     let override_text = use_context::<OutcomeOverride>();
     // Depends on time and not just on events, because the text can include durations.
     let summary = Memo::new(move |_| {
-        let status = override_text.and_then(|OutcomeOverride(text)| text.get());
+        let simulating = playback.is_simulating().then(|| SIMULATING.to_owned());
+        let status = simulating.or_else(|| override_text?.0.get());
         if status.is_some() {
             return RunSummary { status, violation: None };
         }

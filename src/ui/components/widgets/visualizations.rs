@@ -19,6 +19,8 @@ pub struct Visualization {
     pub hint: Option<&'static str>,
     /// Whether it stays mounted while hidden, because it holds the reader's work.
     pub keep_mounted: bool,
+    /// Whether it's a scene, as opposed to tables or an editor.
+    pub is_picture: bool,
     /// The items of its legend, which is collapsed by default.
     pub legend: &'static [&'static str],
     /// The IDs of the main controls that have no effect on it.
@@ -71,12 +73,19 @@ impl Stage {
 
     /// Renders the visualizations, each when it is first shown.
     pub(crate) fn view(self) -> impl IntoView {
+        let playback = self.playback;
         let visualizations = self.visualizations.get_value().into_iter();
         let frames = visualizations.map(move |visualization| self.frame(visualization));
 
         // Focusable because a tall visualization scrolls inside it.
         view! {
-            <div class="lab-stage" role="group" aria-label="Diagram" tabindex="0">
+            <div
+                class="lab-stage"
+                role="group"
+                aria-label="Diagram"
+                tabindex="0"
+                aria-busy=move || playback.is_simulating().then_some("true")
+            >
                 {frames.collect_view()}
             </div>
         }

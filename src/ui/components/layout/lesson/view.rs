@@ -106,6 +106,7 @@ pub(super) fn step(
             <div class="lab-display">
                 <div
                     class="lab-stage lab-view"
+                    aria-busy=move || playback.is_simulating().then_some("true")
                     data-view=view_id
                     role="group"
                     aria-label="Diagram"

@@ -13,6 +13,7 @@ use std::time::Duration;
 use leptos::leptos_dom::helpers::TimeoutHandle;
 use leptos::prelude::*;
 
+use super::analysis::BatchIsOpen;
 use super::batch_jobs::{Jobs, WorkerJobs};
 use super::job_status::{JobInput, JobPhase};
 use crate::dom::scroll;
@@ -61,8 +62,11 @@ pub fn BatchPanel(
             }
         };
 
+        let is_open = use_context::<BatchIsOpen>().unwrap_or_default();
+        let on_toggle = Callback::new(move |open| is_open.0.set(open));
+
         view! {
-            <Fold class="batch-panel" summary>
+            <Fold class="batch-panel" summary on_toggle>
                 <TimingSwitch batch />
                 <BatchControls batch has_custom_batch />
                 <BatchProgress batch />
@@ -450,9 +454,10 @@ fn staggered(
     let delay = STAGGER_INTERVAL.saturating_mul(cast::<u32>(index));
     Effect::new(move |_| {
         let results = results.get();
-        // The view may have been unmounted by then.
-        let show = move || drop(delayed.try_set(results));
-        set_timeout(show, delay);
+        // A slow device skips results that are out of date before their turn.
+        if let Ok(timer) = set_timeout_with_handle(move || delayed.set(results), delay) {
+            on_cleanup(move || timer.clear());
+        }
     });
     delayed.into()
 }
