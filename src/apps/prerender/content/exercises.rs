@@ -162,9 +162,11 @@ fn index(all: &[Start]) -> String {
                 @for start in all { (card(start)) }
             }
             p.note {
-                "To use another language, get the book’s source and see "
+                "To use another language, see "
                 code { "docs/exercises.md" }
-                ". It runs the same tests on any program, and has starters in Rust and Python."
+                " in the book’s source. The "
+                code { "lab" }
+                " command runs the same tests on any program, and has starters in Rust and Python."
             }
         }
     };
