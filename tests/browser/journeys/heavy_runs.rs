@@ -71,3 +71,40 @@ fn undo_takes_back_a_change_that_is_still_being_simulated() {
         session.wait_until("the run has only the next change", has_only_that).await;
     });
 }
+
+#[test]
+fn undo_takes_back_only_the_last_of_several_changes_during_a_heavy_run() {
+    browser().run_test(|session| async move {
+        for second in
+            ["step('rate', -1)", "document.querySelector('[data-command=reseed]').click()"]
+        {
+            open(&session).await;
+            let script = format!(
+                "step('length', -1);
+                await settled();
+                {second};
+                await settled();
+                document.querySelector('[data-command=undo]').click();
+                return [];"
+            );
+            run(&session, &script).await;
+
+            let has_only_the_first = "['length=59s;', 'rate=2000;', 'seed=1;']
+                .every(field => location.hash.includes(field))";
+            session.wait_until("the first change stays", has_only_the_first).await;
+            session.open("/labs/").await;
+        }
+    });
+}
+
+#[test]
+fn a_reload_keeps_a_change_that_is_still_being_simulated() {
+    browser().run_test(|session| async move {
+        open(&session).await;
+        session.execute("step('length', -1); window.isOld = true; location.reload()").await;
+
+        let is_kept = "!window.isOld && document.querySelector(
+            '.lab-parameters [data-parameter=length]')?.ariaValueText === '59 s'";
+        session.wait_until("the length is kept", is_kept).await;
+    });
+}

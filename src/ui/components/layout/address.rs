@@ -229,7 +229,7 @@ impl Address {
     fn state(self) -> State {
         let playback = self.playback;
         State {
-            run: playback.whole_run_untracked(),
+            run: playback.with_pending(playback.whole_run_untracked()),
             origin: playback.origin.get_untracked(),
             view: playback.visualization.get_untracked(),
             note: playback.note.get_untracked(),

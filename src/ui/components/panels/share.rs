@@ -119,7 +119,7 @@ fn link_with_note(playback: Playback, note: &str) -> String {
     // While it plays, the reader hasn't chosen a moment, and an earlier one could hide the outcome.
     let run =
         untrack(|| if playback.playing.get() { playback.whole_run() } else { playback.run() });
-    let link = link::encode_with_note(&run, note);
+    let link = link::encode_with_note(&playback.with_pending(run), note);
     link::with_field(&link, "view", &playback.visualization.get_untracked())
 }
 

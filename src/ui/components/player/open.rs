@@ -181,12 +181,12 @@ impl Playback {
 
     pub(crate) fn snapshot(&self) -> Snapshot {
         untrack(|| {
-            let link = link::encode(&self.run());
+            let link = link::encode(&self.with_pending(self.run()));
             let link = link::with_field(&link, "view", &self.visualization.read());
             Snapshot {
                 link: self.origin.read().append_to(&link),
                 initial_link: link::encode(&self.initial_run.read()),
-                is_changed: self.has_changed(),
+                is_changed: self.has_changed() || !self.pending.is_empty(),
                 note: self.note.get(),
                 received_note: self.received_note.get(),
                 received_link: self.received_link(),
@@ -213,10 +213,7 @@ impl Playback {
 
     /// Undoes the last thing that the reader did.
     pub fn undo(&self) {
-        if self.pending.cancel() {
-            return self.announce("Last change undone.");
-        }
-
+        self.apply_pending();
         match self.undo_stack.try_update(UndoStack::pop).flatten() {
             None => {}
             Some(UndoEntry::Edited { before, .. }) => {
@@ -242,6 +239,7 @@ impl Playback {
 
     /// Undoes the steps since that run.
     pub(crate) fn return_to_own_run(&self) {
+        self.pending.cancel();
         let steps = self.undo_stack.read_untracked().steps_to_own_run();
         for _ in 0..steps.unwrap_or_default() {
             self.undo();

@@ -48,15 +48,13 @@ impl Pending {
         self.requests.read().is_empty()
     }
 
-    /// Drops the requests, and returns whether there were any.
-    pub fn cancel(self) -> bool {
-        if untrack(|| self.is_empty()) {
-            return false;
+    /// Drops the requests.
+    pub fn cancel(self) {
+        if !untrack(|| self.is_empty()) {
+            self.requests.write().clear();
+            *self.drop_count.write_value() += 1;
+            self.set_heavy(false);
         }
-        self.requests.write().clear();
-        *self.drop_count.write_value() += 1;
-        self.set_heavy(false);
-        true
     }
 
     fn set_heavy(self, is_heavy: bool) {
@@ -78,13 +76,36 @@ impl Playback {
         latest.map(|request| request.value)
     }
 
+    /// Returns `run` with the settings that it's about to get, for a link or a record of it.
+    pub(crate) fn with_pending(self, run: Run) -> Run {
+        with_requests(run, &self.pending.requests.read_untracked())
+    }
+
+    /// Applies the requests without waiting, so that another kind of edit comes after them.
+    pub(super) fn apply_pending(self) {
+        let requests = self.pending.requests.get_untracked();
+        if requests.is_empty() {
+            return;
+        }
+
+        // Undo goes straight back to the run on screen.
+        self.keep_history();
+        self.pending.cancel();
+        self.apply(&requests);
+    }
+
     /// Changes a setting: at once if the run is light, and otherwise once it has been simulated.
     pub(crate) fn request(self, request: Request) {
         if !untrack(|| self.pending.is_empty()) {
             return self.pending.requests.write().push(request);
         }
 
-        let run = self.run_with(&[request]);
+        let run = with_requests(self.spec.get_untracked(), &[request]);
+        if run == *self.spec.read_untracked() {
+            self.keep_history();
+            return self.apply(&[request]);
+        }
+
         let Some(mut simulation) = Simulation::in_slices(&run) else {
             return self.apply(&[request]);
         };
@@ -131,11 +152,10 @@ impl Playback {
                 pending.set_heavy(false);
             }
 
-            let requests = pending.requests.get_untracked();
-            if requests.is_empty() {
+            if untrack(|| pending.is_empty()) {
                 return;
             }
-            let run = self.run_with(&requests);
+            let run = self.with_pending(self.spec.get_untracked());
             attempt = self.attempt(run.clone(), Simulation::new(&run));
         }
     }
@@ -150,22 +170,26 @@ impl Playback {
         }
     }
 
-    fn run_with(self, requests: &[Request]) -> Run {
-        let set =
-            |run: Run, request: &Request| run.with_effective(request.parameter, request.value);
-        requests.iter().fold(self.spec.get_untracked(), set)
+    /// Lets the run on screen be set again without being simulated.
+    fn keep_history(self) {
+        let shown = Arc::clone(&self.history_handle.read_untracked().inner);
+        self.pending.prepared.set_value(Some((self.spec.get_untracked(), shown)));
     }
 
     fn apply(self, requests: &[Request]) {
         for request in requests {
-            self.drag(request.parameter, request.value, request.continues);
+            self.set_raw(request.parameter, request.value, request.continues);
         }
     }
 }
 
+fn with_requests(run: Run, requests: &[Request]) -> Run {
+    requests.iter().fold(run, |run, request| run.with_effective(request.parameter, request.value))
+}
+
 /// A simulation of the first few requests.
 struct Attempt {
-    /// The run without them. If it changes, as when the reader adds a fault, the attempt is useless.
+    /// The run without them. If the lab adjusts it meanwhile, the attempt is useless.
     before: Run,
     run: Run,
     simulation: Simulation,

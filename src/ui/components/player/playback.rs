@@ -388,9 +388,14 @@ impl Playback {
 
     /// Like [`Self::set`], but if this `continues` a drag, it's part of the same step.
     pub fn drag<K: ParamKey>(&self, key: K, value: K::Value, continues: bool) {
-        let run = self.spec.read_untracked().with_effective(&key, value.into_raw());
-        self.change_setting(key.id, run, continues);
-        self.last_set.set(self.lab.parameter(key.id));
+        self.apply_pending();
+        self.set_raw(&key, value.into_raw(), continues);
+    }
+
+    pub(super) fn set_raw(&self, parameter: &Parameter, value: i64, continues: bool) {
+        let run = self.spec.read_untracked().with_effective(parameter, value);
+        self.change_setting(parameter.id, run, continues);
+        self.last_set.set(self.lab.parameter(parameter.id));
     }
 
     /// Returns the run without its cursor, and without subscribing to it.
@@ -408,6 +413,7 @@ impl Playback {
 
     /// Sets the random seed, as a step to undo.
     pub fn reseed(&self, seed: u64) {
+        self.apply_pending();
         self.change_setting("seed", Run { seed, ..self.spec.get_untracked() }, false);
     }
 
@@ -434,6 +440,7 @@ impl Playback {
     /// since users often inject several of those together. In the workbench, no fault starts it
     /// from a moment that the user chose, so that a second fault can happen at that moment too.
     pub fn act(&self, kind: &'static ActionKind, on: ActionTarget, amount: i64) {
+        self.apply_pending();
         let stays_paused = self.is_workbench
             && faults::is_fault(kind.id)
             && untrack(|| self.is_paused_by_reader());
@@ -484,6 +491,7 @@ impl Playback {
     /// If `coalesce` is set, the edit is merged with the previous one, so that a drag is undone in
     /// one step.
     pub fn edit(&self, run: Run, coalesce: bool) {
+        self.apply_pending();
         self.change(EditKind::Content, run, coalesce);
     }
 
@@ -519,6 +527,7 @@ impl Playback {
 
     /// Removes one user or scripted action from the run, as a step to undo.
     pub fn remove_action(&self, action: &Action) {
+        self.apply_pending();
         let mut run = self.spec.get_untracked();
         if let Some(index) = run.actions.iter().rposition(|other| other == action) {
             run.actions.remove(index);

@@ -123,7 +123,7 @@ impl Words<'_> {
             return String::new();
         }
 
-        let request = capitalize(&self.protocol.op_label(step, op));
+        let request = capitalize(self.protocol.op_label(step, op));
         format!(" “{request}” got no reply in time, and was sent again.")
     }
 
