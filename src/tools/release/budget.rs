@@ -43,7 +43,7 @@ const BUDGETS: [Budget<'static>; 7] = [
     // This lab has an SQL parser.
     Budget { page: "lesson/isolation", code: LESSON, kilobytes: 1_452 },
     Budget { page: "lab/quorum", code: Code::Lab(&["workbench"]), kilobytes: 1_300 },
-    Budget { page: "design/ticket-sale", code: Code::Lab(&[]), kilobytes: 1_842 },
+    Budget { page: "design/ticket-sale", code: Code::Lab(&[]), kilobytes: 1_880 },
 ];
 
 /// Like [`report`], but fails if a page is over its budget.

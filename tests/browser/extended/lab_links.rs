@@ -378,7 +378,8 @@ fn shows_link_field_when_clipboard_is_denied() {
         .await;
         lab.wait_until(
             "a status message appears",
-            "lab.querySelector('#lab-share [role=status]').textContent.trim()",
+            "[...lab.querySelectorAll('#lab-share [role=status]')]
+                .some(status => status.textContent.includes('Copy it manually'))",
         )
         .await;
     });

@@ -16,7 +16,10 @@ async function highlight(count) {
   const passages = [...document.querySelectorAll(".chapter-body .prose > p")]
     .flatMap((paragraph) => [...paragraph.childNodes].filter((node) => node instanceof Text))
     .flatMap((text) =>
-      Array.from({ length: text.length / (LENGTH + 8) }, (_, index) => [text, index * (LENGTH + 8)]),
+      Array.from({ length: text.length / (LENGTH + 8) }, (_, index) => [
+        text,
+        index * (LENGTH + 8),
+      ]),
     );
   if (passages.length < count) throw new Error(`the chapter has ${passages.length} passages`);
 

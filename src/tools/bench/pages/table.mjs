@@ -59,7 +59,9 @@ function interactions({ steps, heaviest, cancel, notebook }, say) {
 
   if (cancel) {
     const { median, min, max } = cancel;
-    say(`\nFrom Cancel to the next paint: ${milliseconds(median)} (${min.toFixed(0)}–${max.toFixed(0)})`);
+    say(
+      `\nFrom Cancel to the next paint: ${milliseconds(median)} (${min.toFixed(0)}–${max.toFixed(0)})`,
+    );
   }
 
   if (notebook) say("\nHighlights: longest task to open (throttled), scroll step, and keystroke");

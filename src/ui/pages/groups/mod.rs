@@ -86,9 +86,11 @@ pub fn GroupPage() -> impl IntoView {
             <div class="group-screen">{screen}</div>
             {move || (!shows_offer.get()).then(|| own_groups::cards(group))}
             <p class="row group-own needs-wasm">
-                <a class="button" href=Route::Group.at(OFFER_ANCHOR) hidden=shows_offer>
-                    "Start another course"
-                </a>
+                <Show when=move || !shows_offer.get()>
+                    <a class="button" href=Route::Group.at(OFFER_ANCHOR)>
+                        "Start another course"
+                    </a>
+                </Show>
                 <button type="button" data-command="empty-meeting" data-press="once" on:click=start>
                     "Plan a meeting on another topic"
                 </button>
