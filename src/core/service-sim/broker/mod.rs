@@ -10,6 +10,7 @@ use std::{
 };
 
 use hb_theory::Micros;
+use hb_theory::prose::format_thousands;
 
 use self::group::Group;
 pub use self::{
@@ -173,7 +174,7 @@ impl BrokerState {
                 "{} holds more than {} messages. \
                  Set its capacity, add consumers, or lower the load.",
                 self.config.name,
-                limits::BACKLOG
+                format_thousands(limits::BACKLOG as u64)
             ));
         }
     }

@@ -6,6 +6,7 @@ mod instance;
 
 use std::{collections::BTreeMap, mem, sync::Arc};
 
+use hb_theory::prose::format_thousands;
 use hb_theory::{Micros, hashing::splitmix};
 
 pub use self::config::*;
@@ -253,7 +254,7 @@ impl CacheState {
             cx.halt(format!(
                 "{} has more than {} unsaved writes. Shorten its write-behind delay.",
                 self.config.name,
-                limits::BACKLOG
+                format_thousands(limits::BACKLOG as u64)
             ));
         }
 

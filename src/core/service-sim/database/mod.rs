@@ -7,6 +7,7 @@ mod shard;
 
 use std::{collections::VecDeque, sync::Arc};
 
+use hb_theory::prose::format_thousands;
 use hb_theory::{Micros, cast};
 
 pub use self::{config::*, placement::Placement};
@@ -182,7 +183,7 @@ impl DatabaseState {
                 "a replica of {} is more than {} writes behind. \
                  Restart it sooner, or lower the load.",
                 self.config.name,
-                limits::BACKLOG
+                format_thousands(limits::BACKLOG as u64)
             ));
         }
 
@@ -224,7 +225,7 @@ impl DatabaseState {
         }
         if state.rows.len() > limits::KEYS {
             let name = &self.config.name;
-            let limit = limits::KEYS;
+            let limit = format_thousands(limits::KEYS as u64);
             cx.halt(format!("{name} holds more than {limit} keys. Write to fewer keys."));
         }
 
@@ -253,7 +254,7 @@ impl DatabaseState {
             cx.halt(format!(
                 "a job of {} is more than {} rows behind. Add capacity, or lower the load.",
                 self.config.name,
-                limits::BACKLOG
+                format_thousands(limits::BACKLOG as u64)
             ));
         }
 

@@ -15,6 +15,7 @@ mod tracer;
 use std::sync::Arc;
 
 use hb_theory::Micros;
+use hb_theory::prose::format_thousands;
 
 pub use self::source::zipf;
 use self::{agenda::AgendaTask, faults::Schedule};
@@ -319,8 +320,9 @@ impl Simulation {
     fn exceeded_limit(&self, work_limit: u64, events_this_instant: u64) -> Option<String> {
         if self.cx.spent > work_limit {
             Some(format!(
-                "the design needs more than {work_limit} events to simulate. Lower the fan-out, or \
-                 wait longer between retries, redeliveries, and health checks."
+                "the design needs more than {} events to simulate. Lower the fan-out, or \
+                 wait longer between retries, redeliveries, and health checks.",
+                format_thousands(work_limit)
             ))
         } else if self.cx.jobs.len().max(self.cx.calls.len()) > limits::IN_FLIGHT {
             Some(self.describe_overload())
@@ -328,13 +330,13 @@ impl Simulation {
             Some(format!(
                 "more than {} events were pending. Shorten the longest delays, or lower the load \
                  or fan-out.",
-                limits::TIMERS
+                format_thousands(limits::TIMERS as u64)
             ))
         } else if events_this_instant > limits::EVENTS_PER_INSTANT {
             Some(format!(
                 "more than {} events happened with no time passing. Add backoff to retries, or \
                  latency to calls.",
-                limits::EVENTS_PER_INSTANT
+                format_thousands(limits::EVENTS_PER_INSTANT)
             ))
         } else {
             None
@@ -354,7 +356,8 @@ impl Simulation {
             ),
             _ => "Add timeouts or lower the load.".to_owned(),
         };
-        format!("more than {} requests were in flight. {advice}", limits::IN_FLIGHT)
+        let limit = format_thousands(limits::IN_FLIGHT as u64);
+        format!("more than {limit} requests were in flight, counting each hop. {advice}")
     }
 
     /// Runs a task. Returns `None` if it was skipped because its job, call, or attempt has ended,

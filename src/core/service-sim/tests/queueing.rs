@@ -132,7 +132,10 @@ fn a_runaway_queue_halts_the_run() {
     // first request beyond half of `limits::IN_FLIGHT`: 250,000 / 2 + 1.
     assert_eq!(report.total(Scope::Overall).in_flight.last, 125_001);
     let halt = report.halt.unwrap();
-    assert!(halt.reason.contains("250000 requests were in flight. The longest queue is at api."));
+    assert!(
+        halt.reason.starts_with("more than 250,000 requests were in flight, counting each hop")
+    );
+    assert!(halt.reason.contains("The longest queue is at api."));
 }
 
 #[test]
