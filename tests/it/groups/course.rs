@@ -23,11 +23,10 @@ fn full_meetings(fields: &str) -> Vec<FullMeeting> {
     plan(fields).full_meetings(courses())
 }
 
-/// Returns every meeting of every course.
+/// Returns every meeting of the book's own courses. One that a host adds can have any length.
 fn all_full_meetings() -> Vec<FullMeeting> {
-    let links =
-        courses().courses.iter().map(|course| format!("course=1/{}/a/2027-01-14/end", course.id));
-    links.flat_map(|link| open(&link).full_meetings(courses())).collect()
+    let links = ["eight-weeks", "reading-ddia"].map(|id| format!("course=1/{id}/a/2027-01-14/end"));
+    links.iter().flat_map(|link| open(link).full_meetings(courses())).collect()
 }
 
 #[test]
