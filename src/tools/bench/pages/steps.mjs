@@ -52,7 +52,7 @@ export function flagshipSteps(tools, address) {
   });
 }
 
-/** Returns each lab's longest task for a step down and up from the maximum, the longest first. */
+/** Returns each lab's slowest slider, by the longest task of a step from or to its maximum. */
 export function heaviestSteps(tools, address, only) {
   return withPage(tools, async (page) => {
     await page.setViewport(PHONE);
@@ -70,12 +70,20 @@ export function heaviestSteps(tools, address, only) {
         await settle(page);
       }
 
-      // The first setting is a lab's main one, and any step simulates the whole run again.
-      const [first] = sliders;
-      if (!first) continue;
-      const down = await longestTask(page, () => move(first, -1));
-      const up = await longestTask(page, () => move(first, 1));
-      rows.push({ lab, longest: Math.max(down, up) });
+      let slowest = { lab, longest: 0 };
+      for (const slider of sliders) {
+        // A setting can hide or disable another.
+        if (!(await slider.evaluate((input, shown) => input.matches(shown), SLIDER))) continue;
+
+        const longest = await longestTask(page, async () => {
+          await move(slider, -1);
+          await settle(page);
+          await move(slider, 1);
+        });
+        const setting = await slider.evaluate((input) => input.labels[0].textContent);
+        if (longest > slowest.longest) slowest = { lab, setting, longest };
+      }
+      if (sliders.length) rows.push(slowest);
     }
     return rows.sort((a, b) => b.longest - a.longest);
   });

@@ -54,8 +54,8 @@ function interactions({ steps, heaviest, cancel, notebook }, say) {
   for (const { lab, step } of steps ?? []) say(`  ${lab}: ${step.toFixed(1)} ms`);
 
   if (heaviest) say("\nLongest task for a step with every slider at its maximum, throttled");
-  for (const { lab, longest } of heaviest ?? [])
-    say(`  ${lab}: ${longest ? milliseconds(longest) : "under 50 ms"}`);
+  for (const { lab, setting, longest } of heaviest ?? [])
+    say(`  ${lab}: ${longest ? `${milliseconds(longest)}, for ${setting}` : "under 50 ms"}`);
 
   if (cancel) {
     const { median, min, max } = cancel;
