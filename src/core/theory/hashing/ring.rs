@@ -111,24 +111,11 @@ impl Ring {
 
     /// Returns up to `replicas` distinct nodes clockwise from a hash, starting with the owner.
     pub fn owners(&self, hash: u64, replicas: usize, filter: NodeFilter) -> Vec<u16> {
-        let mut owners = Vec::new();
-        self.owners_into(&mut owners, hash, replicas, filter);
-        owners
-    }
-
-    /// Like [`Ring::owners`], but replaces the contents of `owners`, for a caller with many hashes.
-    pub fn owners_into(
-        &self,
-        owners: &mut Vec<u16>,
-        hash: u64,
-        replicas: usize,
-        filter: NodeFilter,
-    ) {
         let is_eligible = |node: &Node| node.weight > 0 && (node.up || filter == NodeFilter::All);
         let target = self.nodes.iter().filter(|node| is_eligible(node)).take(replicas).count();
-        owners.clear();
+        let mut owners = Vec::new();
         if target == 0 {
-            return;
+            return owners;
         }
 
         self.clockwise_until(hash, |index| {
@@ -138,6 +125,7 @@ impl Ring {
             }
             owners.len() == target
         });
+        owners
     }
 
     /// Returns the number of points that a node has on this ring, which is its weight, rounded.
@@ -154,21 +142,36 @@ impl Ring {
     /// Returns the exact number of the 2⁶⁴ positions that each node owns, in the order of
     /// [`Ring::nodes`].
     pub fn arcs(&self, filter: NodeFilter) -> Vec<u128> {
-        let owners = self.owner_indices(filter);
         let mut arcs = vec![0; self.nodes.len()];
-        let mut previous = self.positions.last().copied().unwrap_or(0);
-        for (position, owner) in self.positions.iter().zip(owners) {
-            arcs[usize::from(*owner)] += u128::from(position.wrapping_sub(previous));
-            previous = *position;
-        }
-
-        // The arc from a lone point back to itself is the whole circle, not empty.
-        if self.positions.first() == self.positions.last()
-            && let Some(owner) = owners.first()
-        {
-            arcs[usize::from(*owner)] = 1 << 64;
+        for (point, owner) in self.owner_indices(filter).iter().enumerate() {
+            arcs[usize::from(*owner)] += self.arc_before(point);
         }
         arcs
+    }
+
+    /// Like [`Ring::arcs`], for the positions that each node stores if a key has this many
+    /// replicas. A node that is down still has its own.
+    pub fn stored_arcs(&self, replicas: usize) -> Vec<u128> {
+        let replicas = self.nodes.iter().filter(|node| node.weight > 0).take(replicas).count();
+        let mut stored = vec![0; self.nodes.len()];
+
+        // Remembering each node's last arc is faster than listing each arc's nodes.
+        let mut last_arcs = vec![None; self.nodes.len()];
+        for start in 0..self.positions.len() {
+            let length = self.arc_before(start);
+            let mut point = start;
+            let mut missing = replicas;
+            while missing > 0 {
+                let node = usize::from(self.point_owners[point]);
+                if last_arcs[node] != Some(start) {
+                    last_arcs[node] = Some(start);
+                    stored[node] += length;
+                    missing -= 1;
+                }
+                point = self.next_point(point);
+            }
+        }
+        stored
     }
 
     /// Returns each node's share of the circle, from 0 to 1, in the order of [`Ring::nodes`].
@@ -200,10 +203,24 @@ impl Ring {
                 return Some(index);
             }
 
-            point = if point + 1 == self.point_owners.len() { 0 } else { point + 1 };
+            point = self.next_point(point);
             if point == start {
                 return None;
             }
+        }
+    }
+
+    /// Returns the index of the next point clockwise.
+    fn next_point(&self, point: usize) -> usize {
+        if point + 1 == self.positions.len() { 0 } else { point + 1 }
+    }
+
+    /// Returns the length of the arc that ends at a point. A lone point's is the whole circle.
+    fn arc_before(&self, point: usize) -> u128 {
+        let end = self.positions[point];
+        match point.checked_sub(1) {
+            Some(previous) => u128::from(end - self.positions[previous]),
+            None => (1 << 64) - u128::from(self.positions[self.positions.len() - 1] - end),
         }
     }
 

@@ -218,6 +218,17 @@ proptest! {
     }
 
     #[test]
+    fn a_node_stores_the_arcs_that_it_is_a_replica_of(ring in any_ring(), replicas in 0..8_usize) {
+        let mut expected = vec![0; ring.nodes().len()];
+        for (point, (hash, _)) in ring.points().enumerate() {
+            for id in ring.owners(hash, replicas, NodeFilter::All) {
+                expected[ring.find(id).unwrap()] += ring.arc_before(point);
+            }
+        }
+        prop_assert_eq!(ring.stored_arcs(replicas), expected);
+    }
+
+    #[test]
     fn arcs_cover_the_circle_exactly(ring in any_ring()) {
         for filter in [NodeFilter::All, NodeFilter::Up] {
             let total: u128 = ring.arcs(filter).iter().sum();

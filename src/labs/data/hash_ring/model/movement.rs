@@ -239,6 +239,14 @@ fn arc_lengths(ring: &Ring) -> BTreeMap<u16, u128> {
     ids.zip(ring.arcs(NodeFilter::Up)).collect()
 }
 
+/// Returns the hashes of the rings' points, in ascending order.
+pub(crate) fn cuts<'a>(rings: impl Iterator<Item = &'a Ring>) -> Vec<u64> {
+    let mut cuts = Vec::from_iter(rings.flat_map(Ring::points).map(|(hash, _)| hash));
+    cuts.sort_unstable();
+    cuts.dedup();
+    cuts
+}
+
 /// Returns whether every replica of a hash is down.
 pub(crate) fn is_lost(ring: &Ring, hash: u64, replicas: usize) -> bool {
     let Some(owner) = ring.owner(hash, NodeFilter::Up) else { return true };
@@ -255,9 +263,7 @@ pub fn unavailable_share(rings: &[&Ring], keys: u32, replicas: usize) -> Share {
     let Some(first_ring) = rings.first() else { return Share::NONE };
     let is_unavailable = |hash| rings.iter().any(|ring| is_lost(ring, hash, replicas));
 
-    let mut cuts = Vec::from_iter(rings.iter().flat_map(|ring| ring.points()).map(|(cut, _)| cut));
-    cuts.sort_unstable();
-    cuts.dedup();
+    let cuts = cuts(rings.iter().map(|ring| **ring));
     if cuts.iter().all(|cut| is_unavailable(*cut)) {
         return Share::ALL;
     }

@@ -6,6 +6,7 @@ use hb_theory::hashing::Ring;
 
 use crate::hash_ring::explanation::moment::turns;
 use crate::hash_ring::model::HashRing;
+use crate::hash_ring::model::movement::cuts;
 
 /// A ring that starts with more points than this is sampled, which keeps the page small.
 const MAX_EXACT_POINTS: usize = 500;
@@ -25,7 +26,7 @@ pub(super) fn by_server(
     rings: &[&Ring],
     server_at: impl Fn(u64) -> Option<u16>,
 ) -> Arcs {
-    let cuts = if is_sampled(world) { slices() } else { cuts(rings) };
+    let cuts = if is_sampled(world) { slices() } else { cuts(rings.iter().copied()) };
     let mut arcs = Arcs::new();
     let mut start = cuts.last().map_or(0.0, |last| turns(*last) - 1.0);
     let mut previous_server = None;
@@ -61,13 +62,4 @@ pub(super) fn initial_points(world: &HashRing) -> usize {
 
 fn slices() -> Vec<u64> {
     (1..=SLICES).map(|slice| slice * (u64::MAX / SLICES)).collect()
-}
-
-/// Returns the hashes of the rings' points, in ascending order.
-fn cuts(rings: &[&Ring]) -> Vec<u64> {
-    let points = rings.iter().flat_map(|ring| ring.points());
-    let mut cuts: Vec<u64> = points.map(|(position, _)| position).collect();
-    cuts.sort_unstable();
-    cuts.dedup();
-    cuts
 }
