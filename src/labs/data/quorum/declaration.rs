@@ -207,14 +207,14 @@ const SCENARIOS: &[Scenario] = &[
     Scenario::new("two-regions", "Two regions")
         .run("regions=2;at=end")
         .prompt(
-            "Each client waits only for its own region. Find levels that make Ben’s read fresh, \
+            "LOCAL_QUORUM waits for only one region. Find levels that make Ben’s read fresh, \
              and see what they cost. Then fail a region.",
         )
         .controls(REGION_CONTROLS),
     Scenario::new("three-regions", "Three regions")
         .run("regions=3;write-level=quorum;read-level=quorum;at=end")
         .prompt(
-            "Each client waits for five of nine replicas. Fail North, and have Ana write again. \
+            "QUORUM waits for five of nine replicas. Fail North, and have Ana write again. \
              Which levels still work?",
         )
         .controls(REGION_CONTROLS),

@@ -282,9 +282,16 @@ fn explain_guarantee(protocol: &Quorum, shared: &[NodeId], acks: u8) -> Explanat
     .with_callout(if n > 1 && acks == n {
         "Every replica has it, because Ana waited for all.".to_owned()
     } else {
-        let first = list(protocol, shared.get(..1).unwrap_or_default());
-        format!("{first} is in both groups. The newest version wins.")
+        describe_overlap(protocol, shared)
     })
+}
+
+/// Says, briefly enough for a callout, which replicas are in both quorums.
+pub(super) fn describe_overlap(protocol: &Quorum, shared: &[NodeId]) -> String {
+    match shared {
+        [_] => format!("{} is in both groups. The newest version wins.", list(protocol, shared)),
+        _ => format!("{} replicas are in both groups. The newest wins.", shared.len()),
+    }
 }
 
 /// Follows a result with its most serious causes.

@@ -4,7 +4,7 @@ use hb_sim::Explanation;
 use hb_sim::prose::count_of;
 use hb_sim::protocol::NodeId;
 
-use super::headline::{list, with_causes};
+use super::headline::{describe_overlap, list, with_causes};
 use super::narration::abandoned_prefix;
 use super::outcome::{Causes, Goal, Miss, Outcome, ReadResult};
 use crate::quorum::model::invariants::FRESH_READS;
@@ -36,16 +36,13 @@ pub(super) fn explain(outcome: &Outcome, protocol: &Quorum) -> Option<Explanatio
         }
         Outcome::Read {
             reader, result: ReadResult::Overlap { shared, risk: None, .. }, ..
-        } => {
-            let first = list(protocol, shared.get(..1).unwrap_or_default());
-            Explanation::new(format!(
-                "Fresh: Ana’s {} write and {}’s {} read always share a replica.",
-                level(WRITER),
-                protocol.short_name(*reader),
-                level(*reader),
-            ))
-            .with_callout(format!("{first} is in both groups. The newest version wins."))
-        }
+        } => Explanation::new(format!(
+            "Fresh: Ana’s {} write and {}’s {} read always share a replica.",
+            level(WRITER),
+            protocol.short_name(*reader),
+            level(*reader),
+        ))
+        .with_callout(describe_overlap(protocol, shared)),
         _ => return None,
     })
 }

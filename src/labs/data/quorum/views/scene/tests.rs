@@ -79,6 +79,13 @@ fn a_lucky_read_is_not_shown_as_a_guarantee() {
 }
 
 #[test]
+fn the_callout_counts_every_replica_that_the_quorums_share() {
+    // Each takes its own region's three replicas, and one from the other region.
+    let link = "scenario=two-regions;write-level=quorum;read-level=quorum";
+    assert!(final_text(link, "callout").starts_with("2 replicas are in both groups."));
+}
+
+#[test]
 fn a_response_keeps_its_value_after_its_replica_catches_up() {
     assert_eq!(final_text("scenario=partial", "A"), "$25");
     assert_eq!(final_text("scenario=partial", "A/answer"), "had $20");
