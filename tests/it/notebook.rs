@@ -20,7 +20,8 @@ fn highlight(words: &str, note: &str) -> Entry {
 }
 
 fn run(link: &str) -> Entry {
-    Entry::new(Subject::Run(link.to_owned()), "Our cluster", 1)
+    let entry = Entry::new(Subject::Run(link.to_owned()), "Our cluster", 1);
+    Entry { headline: "Ben’s read is stale.".to_owned(), ..entry }
 }
 
 fn with(doc: &Document, entries: &[Entry], now: u64) -> Document {

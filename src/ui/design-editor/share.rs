@@ -134,7 +134,7 @@ fn save_to_notebook(editor: Editor) -> AnyView {
             link::encode(&editor.design_file.get_untracked(), editor.stage.get_untracked());
         let design =
             payload.ok().map(|payload| Subject::Design { challenge: editor.id(), payload });
-        notebook.save(design, &name.get_untracked());
+        notebook.save_design(design, &name.get_untracked());
     };
 
     view! {

@@ -6,6 +6,7 @@ use hb_study::notebook::{Entry, PageText, Passage, Subject};
 use serde_json::json;
 
 use crate::extended::your_data::CAPTURE_DOWNLOADS;
+use crate::support::lab;
 use crate::support::progress::store_progress;
 use crate::support::session::{MOCK_CLIPBOARD, Session, browser};
 
@@ -223,6 +224,25 @@ fn a_run_is_offered_again_until_it_is_saved_under_a_title() {
         session.open("/lab/clock-skew/").await;
         session.find(".last-run.is-available").await;
         session.expect("it isn't offered", "!document.querySelector('.last-run-offer')").await;
+    });
+}
+
+#[test]
+fn an_untitled_run_is_listed_with_its_headline_and_reopens_under_the_same_scenario() {
+    browser().run_test(|session| async move {
+        // This run is closer to another scenario than to the one that its lesson starts from.
+        lab::open_run(&session, "two-generals", "length=2;lost=1;from=two-generals:1;at=end").await;
+        session.wait_for_text(".lab-outcome", "B attacks alone").await;
+        session.wait_for_text(".lab-scenario strong", "No messages lost").await;
+        session.click("[data-command=share]").await;
+        session.click("[data-command=save-to-notebook]").await;
+        session.wait_for_text(".notebook-status", "Saved.").await;
+
+        session.open("/notebook/").await;
+        session.wait_for_text(".entry-note", "B attacks alone").await;
+        session.click(".entry-commands > a").await;
+        session.wait_for_text(".lab-outcome", "B attacks alone").await;
+        session.wait_for_text(".lab-scenario strong", "No messages lost").await;
     });
 }
 

@@ -14,6 +14,9 @@ pub struct Entry {
     pub subject: Subject,
     /// The note on a passage, or the title of a run or a design. It's plain text, and may be empty.
     pub text: String,
+    /// A run's headline when it was saved, as plain text. It's empty for anything else.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub headline: String,
     /// When it was added, in milliseconds since the Unix epoch.
     pub added_at: u64,
 }
@@ -52,7 +55,7 @@ impl Entry {
     /// Creates an entry at `now`, in milliseconds since the Unix epoch.
     #[must_use]
     pub fn new(subject: Subject, text: &str, now: u64) -> Self {
-        Self { subject, text: text.trim().to_owned(), added_at: now }
+        Self { subject, text: text.trim().to_owned(), headline: String::new(), added_at: now }
     }
 
     /// Returns its ID: the path of its page, and a hash of what it keeps.
@@ -116,5 +119,6 @@ impl Entry {
             && self.page().slug().is_some_and(is_slug)
             && is_valid_id(&self.id())
             && is_note(&self.text)
+            && is_note(&self.headline)
     }
 }

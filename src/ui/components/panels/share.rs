@@ -13,6 +13,7 @@ use crate::dom::clipboard::{self, Outcome};
 use crate::dom::{address, focus};
 use crate::kit::fold::Fold;
 use crate::player::playback::Playback;
+use crate::player::start::RunStart;
 use crate::site::notebook::SaveToNotebook;
 use crate::site::qr_code;
 use crate::site::run_url::{FRAGMENT_PREFIX, WatchMode, extract_run};
@@ -21,7 +22,6 @@ use hb_route::Route;
 use hb_sim::origin::Origin;
 use hb_sim::{Lab, Micros, link};
 use hb_study::groups::{Addition, Demo};
-use hb_study::notebook::Subject;
 
 /// How long the copy confirmation is shown. It expires so that the next copy is noticeable too.
 const CONFIRMATION_DURATION: Duration = Duration::from_secs(4);
@@ -123,6 +123,20 @@ fn link_with_note(playback: Playback, note: &str) -> String {
     link::with_field(&link, "view", &playback.visualization.get_untracked())
 }
 
+/// Returns what the run shows where it's paused, or else at its end. It's empty until a change has
+/// been simulated.
+fn headline(playback: Playback) -> String {
+    if playback.is_simulating() {
+        return String::new();
+    }
+
+    let paused_at = (!playback.playing.get()).then(|| playback.at());
+    let summary = playback
+        .history_handle
+        .with(|history| history.summary_at(playback.lab, paused_at.unwrap_or(history.end)));
+    Vec::from_iter(summary.status.into_iter().chain(summary.violation)).join(" ")
+}
+
 /// Returns the URL that presents the run to a group. Pauses first, so that the link stops at the
 /// time the user sees.
 fn group_url(playback: Playback, active: ActiveQuestion) -> String {
@@ -162,11 +176,13 @@ pub(super) fn ShareLink(playback: Playback, stage: Stage) -> impl IntoView {
         None => playback.reject("Couldn’t find this site’s address for the embed code."),
     };
     let notebook = SaveToNotebook::default();
+    let start = use_context::<RunStart>();
     let save = move |_| {
         // The page that the reader came from today is no way back on another day.
-        let origin = Origin { place: None, ..playback.origin.get_untracked() };
+        let scenario = start.and_then(|start| untrack(|| start.scenario()));
+        let origin = Origin { scenario: scenario.map(|scenario| scenario.id), place: None };
         let run = origin.append_to(&link_with_note(playback, ""));
-        notebook.save(Some(Subject::Run(run)), &playback.note.get_untracked());
+        notebook.save_run(run, &playback.note.get_untracked(), untrack(|| headline(playback)));
     };
     Effect::new(move |_| {
         playback.note.track();

@@ -25,14 +25,19 @@ pub struct SaveToNotebook {
 }
 
 impl SaveToNotebook {
-    /// Saves `subject` under `title`. `None` stands for one that is too large for a link.
-    pub fn save(self, subject: Option<Subject>, title: &str) {
-        let url = match subject {
-            Some(Subject::Design { .. }) => format!("{}?tab=designs", Route::Notebook),
-            _ => Route::Notebook.url(),
-        };
-        let entry = subject.map(|subject| Entry::new(subject, title, clock::now()));
+    /// Saves the run in `link` under `title`.
+    pub fn save_run(self, link: String, title: &str, headline: String) {
+        let entry = Entry { headline, ..Entry::new(Subject::Run(link), title, clock::now()) };
+        self.save(Some(entry), Route::Notebook.url());
+    }
 
+    /// Saves a design under `title`. `None` stands for one that is too large for a link.
+    pub fn save_design(self, design: Option<Subject>, title: &str) {
+        let entry = design.map(|design| Entry::new(design, title, clock::now()));
+        self.save(entry, format!("{}?tab=designs", Route::Notebook));
+    }
+
+    fn save(self, entry: Option<Entry>, url: String) {
         self.status.set(Some(match entry.ok_or(TooLarge).and_then(|entry| add_titled(&entry)) {
             Ok(message) => (message, Some(url)),
             Err(error) => (error.to_string(), None),

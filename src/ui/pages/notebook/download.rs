@@ -89,6 +89,7 @@ fn entry_blocks(entry: &Entry, origin: &str, site: &str) -> Vec<String> {
         blocks.extend(entry.text.lines().map(escape).filter(|line| !line.is_empty()));
     } else {
         blocks.push(format!("**{}**", escape(&notebook_entry::title(entry))));
+        blocks.extend(entry.headline.lines().map(escape));
     }
 
     let (text, url) = (notebook_entry::link_text(entry), notebook_entry::url(entry));

@@ -96,10 +96,15 @@ pub fn title(entry: &Entry) -> String {
     .to_owned()
 }
 
-/// Renders the highlighted words and the note, or else the title.
+/// Renders the highlighted words and the note, or else the title and a run's headline.
 pub fn words(entry: &Entry) -> AnyView {
     if entry.passage().is_none() {
-        return view! { <p class="entry-title">{title(entry)}</p> }.into_any();
+        let headline = Some(entry.headline.clone()).filter(|headline| !headline.is_empty());
+        return view! {
+            <p class="entry-title">{title(entry)}</p>
+            {headline.map(|headline| view! { <p class="entry-note">{headline}</p> })}
+        }
+        .into_any();
     }
 
     let quote = entry.quote().map(|quote| {
