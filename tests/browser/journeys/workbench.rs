@@ -5,6 +5,7 @@ use serde_json::json;
 
 use crate::support::action_budget::ActionBudget;
 use crate::support::lab::{self, Lab};
+use crate::support::scene;
 use crate::support::session::{Session, browser};
 
 #[test]
@@ -85,7 +86,7 @@ fn two_faults_can_happen_at_the_moment_that_the_reader_went_back_to() {
         lab::open_run(&session, "quorum", "scenario=unlucky;at=end").await;
         session.set(".scrubber", "9000").await;
         for replica in ["Replica B", "Replica C"] {
-            crate::support::scene::select(&session, replica).await;
+            scene::select(&session, replica).await;
             session.click("[data-selection-action=crash]").await;
             session.wait_for_paint().await;
             session.find("[data-command=play][aria-label=Play]").await;
@@ -98,6 +99,19 @@ fn two_faults_can_happen_at_the_moment_that_the_reader_went_back_to() {
         for (row, replica) in rows[..2].iter().zip(["Replica C", "Replica B"]) {
             assert!(row.starts_with('9') && row.contains(replica), "{rows:?}");
         }
+    });
+}
+
+#[test]
+fn escape_closes_the_selection_menu_from_the_timeline() {
+    browser().run_test(|session| async move {
+        lab::open_run(&session, "quorum", "scenario=unlucky;at=25ms").await;
+        scene::select(&session, "Replica B").await;
+        session.find(".lab-selection:focus").await;
+
+        session.execute("document.querySelector('.scrubber').focus()").await;
+        session.press_key(Key::Escape).await;
+        session.wait_until("the menu closes", "!document.querySelector('.lab-selection')").await;
     });
 }
 

@@ -2,8 +2,10 @@
 
 use hb_sim::timeline::rewind_time;
 use hb_sim::{ActionTarget, Micros, Offer};
+use leptos::ev::KeyboardEvent;
 use leptos::html::Div;
 use leptos::prelude::*;
+use wasm_bindgen::JsCast;
 
 use super::offers::is_refused;
 use crate::dom::{events, focus, query};
@@ -57,19 +59,15 @@ fn menu(playback: Playback, target: ActionTarget) -> impl IntoView {
         let Some(menu) = element.get() else { return };
         request_animation_frame(move || focus::move_to(&menu));
         events::on_capture("pointerdown", move |event| close_if_outside(playback, event));
+        events::on_capture("keydown", move |event| close_on_escape(playback, event));
     });
 
     let offers = Memo::new(move |_| playback.offers(playback.at(), target));
     let buttons =
         move || offers.get().into_iter().map(|offer| button(playback, offer)).collect_view();
     let title = Memo::new(move |_| title(playback, target));
-    let on_key = move |event: leptos::ev::KeyboardEvent| {
-        // The lab's shortcuts would play or reset the run, or end a presentation.
-        event.stop_propagation();
-        if event.key() == "Escape" {
-            close(playback);
-        }
-    };
+    // The lab's shortcuts would play or reset the run.
+    let on_key = |event: KeyboardEvent| event.stop_propagation();
 
     view! {
         <div
@@ -184,6 +182,17 @@ fn close_if_outside(playback: Playback, event: &web_sys::Event) {
     let related = ".lab-selection, .lab-player, .lab-stage :is([role=button], button)";
     if events::target(event).is_some_and(|target| query::closest(&target, related).is_none()) {
         playback.selection.set(ActionTarget::World);
+    }
+}
+
+/// Closes the menu on Escape, even if the focus has moved on, as it does to the timeline.
+fn close_on_escape(playback: Playback, event: &web_sys::Event) {
+    let is_escape = event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape");
+    let has_own_use = |target| query::closest(&target, "dialog, .value-field").is_some();
+    if is_escape && !events::target(event).is_some_and(has_own_use) {
+        // It would also end a presentation.
+        event.stop_propagation();
+        close(playback);
     }
 }
 
