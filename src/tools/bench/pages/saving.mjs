@@ -16,6 +16,8 @@ const ONE_CHAPTER = {
 const INTERVIEW = "interview/?problem=online-store&minutes=45&view=new";
 const KEYSTROKES = 40;
 const ANSWERS = 8;
+/** The most keys to press on the way to the next card that the reader grades. */
+const MAX_KEYS = 100;
 
 /** Returns the median time of `count` actions, in milliseconds. `prepare` returns each one. */
 async function cost(page, count, prepare) {
@@ -39,13 +41,17 @@ async function answer(page, address) {
   await page.locator("[data-command=begin]").click();
 
   const revealNext = async () => {
-    for (;;) {
+    for (let keys = 0; keys < MAX_KEYS; keys++) {
       await page.waitForSelector(".review-card, [data-command=begin]");
       await page.evaluate(() => document.querySelector("[data-command=begin]")?.click());
       if (await page.$(".grades")) return () => page.keyboard.press("3");
-      await page.keyboard.press((await page.$(".review-card input:enabled")) ? "1" : "Enter");
+
+      const isAnswered = await page.$("[data-command=next]");
+      const hasOptions = await page.$(".review-card input:enabled");
+      await page.keyboard.press(hasOptions && !isAnswered ? "1" : "Enter");
       await page.waitForNetworkIdle({ idleTime: 100 });
     }
+    throw new Error(`No flashcard asked for a grade within ${MAX_KEYS} keys.`);
   };
   return cost(page, ANSWERS, revealNext);
 }
