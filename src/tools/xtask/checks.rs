@@ -437,5 +437,8 @@ fn browser_test_shell(profile: Profile) -> Result<Shell> {
     chrome.export(&sh);
     sh.set_var("HB_AXE", axe);
     sh.set_var("HB_SITE", profile.site_dir());
+    if profile == Profile::Local {
+        sh.set_var("HB_SHARE_MODULES", "1");
+    }
     Ok(sh)
 }

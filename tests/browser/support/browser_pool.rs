@@ -8,11 +8,13 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use fantoccini::error::CmdError;
+use fantoccini::wd::WindowHandle;
 use fantoccini::{Client, ClientBuilder};
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Value, json};
 
 use crate::support::driver::{self, Driver};
+use crate::support::module_cache;
 use hb_tests::devtools::{DevTools, Log};
 
 /// Options for launching Chromium.
@@ -26,6 +28,16 @@ pub struct BrowserOptions {
     pub exclusive: bool,
 }
 
+impl BrowserOptions {
+    fn is_reusable(self) -> bool {
+        self.javascript && !self.log_network && !self.exclusive
+    }
+
+    fn shares_modules(self) -> bool {
+        self.is_reusable() && module_cache::is_enabled()
+    }
+}
+
 /// A browser that a test is using.
 #[derive(Clone, Debug)]
 pub struct Browser {
@@ -33,6 +45,8 @@ pub struct Browser {
     pub client: Client,
     /// Whether the browser returns to the pool after the test.
     reusable: bool,
+    /// Whether its tabs share a process; see [`module_cache`].
+    pub shares_modules: bool,
     /// Keeps the driver process alive until its last user is dropped.
     _driver: Arc<Driver>,
 }
@@ -47,7 +61,7 @@ fn idle_sessions() -> std::sync::MutexGuard<'static, Vec<String>> {
 /// Returns a Chromium browser with no state visible from earlier tests.
 pub async fn chromium(options: BrowserOptions) -> Browser {
     let driver = driver::chromium();
-    let reusable = options.javascript && !options.log_network && !options.exclusive;
+    let reusable = options.is_reusable();
     let session_id = if reusable { idle_sessions().pop() } else { None };
     let reused = match session_id {
         Some(session_id) => reuse(&driver, &session_id).await,
@@ -55,9 +69,28 @@ pub async fn chromium(options: BrowserOptions) -> Browser {
     };
     let client = match reused {
         Some(client) => client,
-        None => connect(chromium_capabilities(options), &driver).await,
+        None => launch(options, &driver).await,
     };
-    Browser { client, reusable, _driver: driver }
+    Browser { client, reusable, shares_modules: options.shares_modules(), _driver: driver }
+}
+
+async fn launch(options: BrowserOptions, driver: &Driver) -> Client {
+    let client = connect(chromium_capabilities(options), driver).await;
+    if options.shares_modules() {
+        module_cache::fill(&client).await;
+        let window = client.new_window(true).await.expect("failed to open a window").handle;
+        enter(&client, window).await.expect("failed to switch to a new window");
+    }
+    client
+}
+
+/// Makes a new window the current one.
+async fn enter(client: &Client, window: WindowHandle) -> Result<(), CmdError> {
+    client.switch_to_window(window).await?;
+    let bring_to_front = DevTools { command: "Page.bringToFront".to_owned(), params: json!({}) };
+    client.issue_cmd(bring_to_front).await?;
+    // Discard the old window's remaining console messages.
+    client.issue_cmd(Log::Console).await.map(drop)
 }
 
 /// Reconnects to a pooled browser and replaces its window with a new one. Chromium sometimes
@@ -68,13 +101,7 @@ async fn reuse(driver: &Driver, session_id: &str) -> Option<Client> {
     let replace_window = async {
         let window = client.new_window(true).await?.handle;
         client.close_window().await?;
-        client.switch_to_window(window).await?;
-        let bring_to_front =
-            DevTools { command: "Page.bringToFront".to_owned(), params: json!({}) };
-        client.issue_cmd(bring_to_front).await?;
-        // Discard the old window's remaining console messages.
-        client.issue_cmd(Log::Console).await?;
-        Ok::<(), CmdError>(())
+        enter(&client, window).await
     };
     if let Err(error) = replace_window.await {
         eprintln!("replacing a pooled browser that couldn't open a new window: {error}");
@@ -100,6 +127,9 @@ fn chromium_capabilities(config: BrowserOptions) -> Value {
         "--window-size=1280,800",
     ];
     arguments.extend(hb_tests::sandbox_flag());
+    if config.shares_modules() {
+        arguments.push(module_cache::CHROMIUM_FLAG);
+    }
     if !config.javascript {
         arguments.push("--blink-settings=scriptEnabled=false");
     }
@@ -127,7 +157,8 @@ pub async fn webkit() -> Browser {
             "args": ["--automation"],
         },
     });
-    Browser { client: connect(capabilities, &driver).await, reusable: false, _driver: driver }
+    let client = connect(capabilities, &driver).await;
+    Browser { client, reusable: false, shares_modules: false, _driver: driver }
 }
 
 /// Starts a Firefox browser.
@@ -135,7 +166,8 @@ pub async fn firefox() -> Browser {
     let driver = driver::firefox();
     driver.wait_until_listening("run `make test-firefox`").await;
     let capabilities = json!({ "moz:firefoxOptions": { "args": ["-headless"] } });
-    Browser { client: connect(capabilities, &driver).await, reusable: false, _driver: driver }
+    let client = connect(capabilities, &driver).await;
+    Browser { client, reusable: false, shares_modules: false, _driver: driver }
 }
 
 fn find_mini_browser() -> Option<PathBuf> {

@@ -4,6 +4,7 @@ pub mod action_budget;
 pub mod browser_pool;
 pub mod driver;
 pub mod lab;
+pub mod module_cache;
 pub mod offline;
 pub mod progress;
 pub mod sample_pages;

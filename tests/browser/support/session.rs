@@ -11,7 +11,7 @@ use fantoccini::{Client, Locator};
 use serde_json::{Value, json};
 
 use crate::support::browser_pool::{self, Browser, BrowserOptions};
-use crate::support::site;
+use crate::support::{module_cache, site};
 use hb_tests::devtools;
 
 /// How long to wait for a condition. Only failing tests take this long.
@@ -541,7 +541,10 @@ impl Session {
 
         // Pages inline their icon. But when a test opens a plain file, Chrome (unlike its headless
         // shell) asks for the default one.
-        entries.iter().map(line).filter(|line| !line.contains("/favicon.ico - ")).collect()
+        let lines = entries.iter().map(line).filter(|line| !line.contains("/favicon.ico - "));
+        lines
+            .filter(|line| !(self.browser.shares_modules && module_cache::explains(line)))
+            .collect()
     }
 
     /// Returns the URLs of all requests made since the last call.
