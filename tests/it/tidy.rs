@@ -72,6 +72,29 @@ fn nothing_below_the_ui_depends_on_a_browser() {
 }
 
 #[test]
+fn a_crate_with_debug_assertions_has_them_turned_on() {
+    let workspace = MetadataCommand::new().no_deps().exec().unwrap();
+    let manifest = fs::read_to_string(hb_tests::repo_root().join("Cargo.toml")).unwrap();
+    let has_assertion = |code: &str| {
+        let mut lines = code.lines().map(str::trim_start);
+        lines.any(|line| line.starts_with("debug_assert"))
+    };
+
+    for package in &workspace.packages {
+        let dir = package.manifest_path.parent().unwrap().as_std_path();
+        if !sources(dir).any(|(_, code)| has_assertion(&code)) {
+            continue;
+        }
+
+        let is_on = manifest.lines().any(|line| {
+            line.split([' ', '.']).next() == Some(package.name.as_str())
+                && line.contains("debug-assertions = true")
+        });
+        assert!(is_on, "turn on debug assertions for {} in Cargo.toml", package.name);
+    }
+}
+
+#[test]
 fn every_file_has_a_module_comment() {
     for (path, text) in sources(&hb_tests::repo_root().join("src")) {
         assert!(text.starts_with("//! "), "{}", path.display());
