@@ -1,7 +1,7 @@
 //! Lints and test suites. docs/testing.md describes what each one covers.
 
-use std::env;
 use std::path::{Path, PathBuf};
+use std::{env, thread};
 
 use anyhow::{Context, Result, ensure};
 use walkdir::WalkDir;
@@ -64,10 +64,9 @@ pub fn ci(corpus_dir: Option<&Path>) -> Result<()> {
         ("Formatting", &check_formatting),
         ("Clippy", &clippy),
         ("Browser compatibility", &compat::check),
-        ("Rustdoc", &doc),
+        ("Rustdoc", &doc_after_clippy),
         ("Slow native tests", &slow_tests),
-        ("The other journeys", &other_journeys),
-        ("Random walks", &|| browser_tests(Profile::Local, &[WALKS])),
+        ("The other journeys, and random walks", &other_journeys_and_walks),
         ("Real web servers", &|| hosts(None)),
         ("Firefox", &|| firefox(Profile::Local)),
     ];
@@ -233,7 +232,20 @@ fn require_component(component: &str, subcommand: &str) -> Result<()> {
 
 /// Builds the API documentation, treating warnings as errors.
 pub fn doc() -> Result<()> {
+    build_docs(&shell()?)
+}
+
+/// Like [`doc`], but reuses the crates that [`clippy`] has checked, which takes the environment
+/// of `cargo clippy`. If a later version's differs, Cargo only checks them again.
+fn doc_after_clippy() -> Result<()> {
     let sh = shell()?;
+    let sysroot = PathBuf::from(cmd!(sh, "rustc --print sysroot").read()?);
+    sh.set_var("RUSTC_WORKSPACE_WRAPPER", sysroot.join("bin/clippy-driver"));
+    sh.set_var("CLIPPY_ARGS", "-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__");
+    build_docs(&sh)
+}
+
+fn build_docs(sh: &Shell) -> Result<()> {
     let doc = cmd!(sh, "cargo doc --locked --workspace --no-deps");
     Ok(doc.env("RUSTDOCFLAGS", "-D warnings").run()?)
 }
@@ -405,9 +417,9 @@ fn quick_journeys() -> Result<()> {
     Ok(cmd!(sh, "cargo test --locked --workspace --test browser -- {names...}").run()?)
 }
 
-fn other_journeys() -> Result<()> {
+fn other_journeys_and_walks() -> Result<()> {
     let list = shell()?.read_file(QUICK_JOURNEYS)?;
-    let mut filter = vec!["journeys::"];
+    let mut filter = vec!["journeys::", WALKS];
     filter.extend(test_names(&list).flat_map(|name| ["--skip", name]));
     browser_tests(Profile::Local, &filter)
 }
@@ -439,6 +451,13 @@ fn browser_test_shell(profile: Profile) -> Result<Shell> {
     sh.set_var("HB_SITE", profile.site_dir());
     if profile == Profile::Local {
         sh.set_var("HB_SHARE_MODULES", "1");
+        // A test often waits for an animation or a timer, so one more than the cores keeps them busy.
+        if env::var_os("RUST_TEST_THREADS").is_none() {
+            sh.set_var(
+                "RUST_TEST_THREADS",
+                (thread::available_parallelism()?.get() + 1).to_string(),
+            );
+        }
     }
     Ok(sh)
 }
