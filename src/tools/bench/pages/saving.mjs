@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { withPage } from "./browser.mjs";
 import { spread } from "./figures.mjs";
-import { busyTime, open } from "./tasks.mjs";
+import { busyTime, open, settle } from "./tasks.mjs";
 
 const YEAR = new URL("../../../../tests/fixtures/year-format-1.json.gz", import.meta.url);
 /** The least that gives a reader flashcards: a chapter that they have read. */
@@ -16,13 +16,14 @@ const ONE_CHAPTER = {
 const INTERVIEW = "interview/?problem=online-store&minutes=45&view=new";
 const KEYSTROKES = 40;
 const ANSWERS = 8;
-/** The most keys to press on the way to the next card that the reader grades. */
-const MAX_KEYS = 100;
+/** The most cards to pass on the way to one that the reader grades. */
+const MAX_CARDS = 30;
 
 /** Returns the median time of `count` actions, in milliseconds. `prepare` returns each one. */
 async function cost(page, count, prepare) {
   const times = [];
-  for (let index = 0; index < count; index++) times.push(await busyTime(page, await prepare()));
+  for (let index = 0; index < count; index++)
+    times.push(await busyTime(page, await prepare(index)));
   return spread(times).median;
 }
 
@@ -35,25 +36,34 @@ async function keystroke(page, address) {
   return cost(page, KEYSTROKES, () => () => page.keyboard.press("a"));
 }
 
-/** Times only the cards that the reader grades, since a quiz or a run has more to draw. */
+/** Moves on until the card is one that the reader grades. A quiz or a run has more to draw. */
+async function findRecallCard(page) {
+  for (let cards = 0; cards < MAX_CARDS; cards++) {
+    const control = await page.waitForSelector(
+      ".review-card :is([data-command=show], [data-command=dont-know]), .review-card .option input",
+    );
+    if (await page.$("[data-command=show]")) return;
+
+    await control.evaluate((control) => control.click());
+    await page.locator("[data-command=next]").click();
+    await settle(page);
+  }
+  throw new Error(`None of the first ${MAX_CARDS} flashcards asked for a grade.`);
+}
+
+/** Undoes each answer before the next, so that the session never runs out of cards. */
 async function answer(page, address) {
   await open(page, `${address}review/`);
   await page.locator("[data-command=begin]").click();
+  await findRecallCard(page);
 
-  const revealNext = async () => {
-    for (let keys = 0; keys < MAX_KEYS; keys++) {
-      await page.waitForSelector(".review-card, [data-command=begin]");
-      await page.evaluate(() => document.querySelector("[data-command=begin]")?.click());
-      if (await page.$(".grades")) return () => page.keyboard.press("3");
-
-      const isAnswered = await page.$("[data-command=next]");
-      const hasOptions = await page.$(".review-card input:enabled");
-      await page.keyboard.press(hasOptions && !isAnswered ? "1" : "Enter");
-      await page.waitForNetworkIdle({ idleTime: 100 });
-    }
-    throw new Error(`No flashcard asked for a grade within ${MAX_KEYS} keys.`);
-  };
-  return cost(page, ANSWERS, revealNext);
+  return cost(page, ANSWERS, async (index) => {
+    if (index > 0) await page.locator("[data-command=undo]").click();
+    await page.locator("[data-command=show]").click();
+    await page.waitForSelector(".grades");
+    await page.waitForNetworkIdle();
+    return () => page.keyboard.press("3");
+  });
 }
 
 /** Returns the median cost of each action, in milliseconds, for each profile. */
@@ -65,8 +75,9 @@ export async function saving(tools, address) {
   const results = {};
   for (const [profile, text] of Object.entries(profiles)) {
     results[profile] = await withPage(tools, async (page) => {
-      await page.goto(`${address}robots.txt`);
-      await page.evaluate((text) => localStorage.setItem("happens-before", text), text);
+      await page.evaluateOnNewDocument((text) => {
+        localStorage["happens-before"] ??= text;
+      }, text);
       return { keystroke: await keystroke(page, address), answer: await answer(page, address) };
     });
   }
