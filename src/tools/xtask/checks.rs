@@ -66,7 +66,6 @@ pub fn ci(corpus_dir: Option<&Path>) -> Result<()> {
         ("Browser compatibility", &compat::check),
         ("Rustdoc", &doc_after_clippy),
         ("Slow native tests", &slow_tests),
-        ("The other journeys, and random walks", &other_journeys_and_walks),
         ("Real web servers", &|| hosts(None)),
         ("Firefox", &|| firefox(Profile::Local)),
     ];
@@ -85,6 +84,9 @@ pub fn ci(corpus_dir: Option<&Path>) -> Result<()> {
         Some(corpus_tests) => checks.push(("Reference corpus", corpus_tests)),
         None => left_out.push("the reference corpus, because CORPUS is not set"),
     }
+
+    // These failures are the hardest to repeat, so keep their messages at the end of the log.
+    checks.push(("The other journeys, and random walks", &other_journeys_and_walks));
     run_all(&checks, &left_out)
 }
 

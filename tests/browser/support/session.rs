@@ -426,9 +426,15 @@ impl Session {
         unwrap_command(selector, wait.for_element(Locator::Css(selector)).await)
     }
 
-    /// Clicks an element with the mouse, first opening whatever contains it.
+    /// Clicks an element with the mouse once it's shown, first opening whatever contains it.
     pub async fn click(&self, selector: &str) {
         let selector = self.reveal_usable_copy(selector).await;
+
+        // A page that is still loading can have a control that it doesn't show yet.
+        let element = format!("document.querySelector({})", json!(selector));
+        let is_shown = format!("getComputedStyle({element}).visibility === 'visible'");
+        self.wait_until(&format!("{selector} is shown"), &is_shown).await;
+
         unwrap_command(&selector, self.find(&selector).await.click().await);
     }
 
