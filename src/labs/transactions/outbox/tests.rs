@@ -29,6 +29,22 @@ fn timings_match_chapter() {
 }
 
 #[test]
+fn a_second_response_does_not_repeat_the_line_that_the_relay_crashes_after() {
+    // The paused database answers several retries of line 8 at once.
+    let history = simulate(
+        "seed=17591323913045233462;strategy=outbox;crash-line=8;inbox=on;consumer-crash-line=0;\
+        restart-delay=10ms;orders=3;reject-first=on;loss=51pct;\
+        do=933505us:pause:n2,1696503us:resume:n2;at=end",
+    );
+    let transcript = history.transcript();
+    let (before_crash, _) = transcript.split_once("relay crashes").unwrap();
+
+    assert_eq!(before_crash.matches("relay receives marked 4712").count(), 2, "{transcript}");
+    assert_eq!(before_crash.matches("runs line 8").count(), 1, "{transcript}");
+    assert!(history.verdicts().iter().all(|verdict| verdict.violation.is_none()), "{transcript}");
+}
+
+#[test]
 fn relay_catches_up_after_restart() {
     let history =
         simulate("scenario=outbox;crash-line=none;do=1ms:crash:n5,300ms:restart:n5;at=end");

@@ -38,6 +38,8 @@ pub struct Process {
     pub attempt: u8,
     /// The line after which the configured crash happened, or [`Self::NO_LINE`] until it does.
     crashed_after: u8,
+    /// Whether the current line has finished, and the configured crash is about to happen.
+    is_crashing: bool,
 }
 
 impl Process {
@@ -59,15 +61,22 @@ impl Process {
         (self.crashed_after != Self::NO_LINE).then_some(self.crashed_after)
     }
 
+    /// Returns whether the current line has finished, and only the configured crash follows.
+    pub fn is_crashing(&self) -> bool {
+        self.is_crashing
+    }
+
     /// Moves to the first attempt at a 1-based line.
     pub fn go_to(&mut self, line: u8) {
         self.line = line;
         self.attempt = 0;
+        self.is_crashing = false;
     }
 
     /// Records that the configured crash happens after the current line.
     pub fn record_crash(&mut self) {
         self.crashed_after = self.line;
+        self.is_crashing = true;
     }
 
     /// Drops the current order and becomes idle. The record of a crash remains.

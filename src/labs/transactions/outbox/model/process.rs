@@ -105,7 +105,8 @@ impl Outbox {
         order: OrderId,
         ctx: Ctx<'_, '_>,
     ) -> Note {
-        let Some(process) = node.process_mut() else {
+        // The crash waits behind events that are already due, such as a second copy of a response.
+        let Some(process) = node.process_mut().filter(|process| !process.is_crashing()) else {
             return Note::Ignored;
         };
 
