@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 
 use proptest::prelude::*;
 use proptest::sample::Index;
-use proptest::test_runner::RngSeed;
 
 use hb_theory::causality::{
     CausalEdge, Computation, Event, EventId, HybridRule, LamportRule, MessageId, Relation,
@@ -94,7 +93,6 @@ proptest! {
     #![proptest_config(ProptestConfig {
         cases: 200,
         failure_persistence: None,
-        rng_seed: RngSeed::Fixed(1978),
         ..ProptestConfig::default()
     })]
 

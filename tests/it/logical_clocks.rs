@@ -1,7 +1,6 @@
 //! Property tests for the `logical-clocks` lab: timestamps, edits, and links.
 
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 
 use hb_labs::logical_clocks::analysis::computation;
 use hb_labs::logical_clocks::edit::{
@@ -62,7 +61,6 @@ proptest! {
     #![proptest_config(ProptestConfig {
         cases: 150,
         failure_persistence: None,
-        rng_seed: RngSeed::Fixed(1978),
         ..ProptestConfig::default()
     })]
 

@@ -8,16 +8,14 @@ mod runs;
 use hb_sim::{Format, Micros, first_divergence};
 use proptest::prelude::*;
 use proptest::sample::Index;
-use proptest::test_runner::RngSeed;
 
 use runs::any_run;
 
 proptest! {
-    // Use few cases, because large hash rings are slow to build in debug builds. The seed is fixed
-    // because one run in a few hundred is a message storm that takes minutes.
+    // Use few cases, because large hash rings are slow to build in debug builds, and one run in a
+    // few hundred is a message storm that takes minutes.
     #![proptest_config(ProptestConfig {
         cases: 40,
-        rng_seed: RngSeed::Fixed(1978),
         failure_persistence: None,
         ..ProptestConfig::default()
     })]
