@@ -85,7 +85,7 @@ pub use self::{
         Database, DatabaseKind, PeriodicJob, Placement, ReadRouting, Replication, Sharding,
         TableConfig,
     },
-    engine::{Simulation, zipf},
+    engine::{Drain, Simulation, zipf},
     error::{Error, Field},
     file::parse_toml,
     policy::{

@@ -1,10 +1,11 @@
 //! The inputs and results of simulating one design.
 
+use std::mem;
 use std::ops::Range;
 
 use hb_service_sim::{
-    Design, DesignFile, Event, Fault, Halt, Node, Report, RequestId, Sampling, Scope, Simulation,
-    Stats, Trace, Workload,
+    Design, DesignFile, Drain, Event, Fault, Halt, Node, Report, RequestId, Sampling, Scope,
+    Simulation, Stats, Trace, Workload,
 };
 use hb_sim::Micros;
 use hb_sim::prose::format_thousands;
@@ -152,58 +153,79 @@ impl Recording {
 
 /// A simulation in progress.
 pub(crate) struct Recorder {
-    setup: Setup,
-    seed: u64,
-    /// The error says what is wrong with the setup.
-    simulation: Result<Simulation, String>,
-    slices_left: u64,
+    /// The setup, and the results of the stages that are over.
+    recording: Recording,
+    stage: Stage,
+}
+
+enum Stage {
+    Running { simulation: Box<Simulation>, slices_left: u64 },
+    Draining(Box<Drain>),
+    Finished,
 }
 
 impl Recorder {
     /// Prepares a simulation without running any of it.
     pub fn new(setup: Setup, seed: u64) -> Self {
-        let mut simulation = Simulation::new(&setup.design, &setup.workload, &setup.faults, seed)
-            .map_err(|error| error.to_string());
-        if let Ok(simulation) = &mut simulation {
-            simulation.sample(setup.sampling.clone());
-        }
-        Self { setup, seed, simulation, slices_left: MAX_EVENTS / SLICE_EVENTS }
+        let mut report = Report::default();
+        let stage = match Simulation::new(&setup.design, &setup.workload, &setup.faults, seed) {
+            Ok(mut simulation) => {
+                simulation.sample(setup.sampling.clone());
+                let slices_left = MAX_EVENTS / SLICE_EVENTS;
+                Stage::Running { simulation: Box::new(simulation), slices_left }
+            }
+            Err(error) => {
+                report.halt = Some(Halt { at: Micros::ZERO, reason: error.to_string() });
+                Stage::Finished
+            }
+        };
+        Self { recording: Recording::from_report(setup, seed, report), stage }
     }
 
     /// Simulates one more slice. Returns false if there was none left.
     pub fn advance(&mut self) -> bool {
-        match &mut self.simulation {
-            Ok(simulation) if self.slices_left > 0 && !simulation.is_finished() => {
-                self.slices_left -= 1;
+        self.stage = match mem::replace(&mut self.stage, Stage::Finished) {
+            Stage::Running { mut simulation, slices_left }
+                if slices_left > 0 && !simulation.is_finished() =>
+            {
                 simulation.advance_by(SLICE_EVENTS);
-                true
+                Stage::Running { simulation, slices_left: slices_left - 1 }
             }
-            _ => false,
-        }
+            Stage::Running { simulation, .. } => self.end_run(*simulation),
+            Stage::Draining(mut drain) if !drain.is_finished() => {
+                drain.advance_by(SLICE_EVENTS);
+                Stage::Draining(drain)
+            }
+            Stage::Draining(drain) => {
+                self.recording.drained = Some(drain.finish());
+                Stage::Finished
+            }
+            Stage::Finished => return false,
+        };
+        true
     }
 
     /// Simulates the rest of the run.
     pub fn finish(mut self) -> Recording {
         while self.advance() {}
+        self.recording
+    }
 
-        let Self { setup, seed, simulation, .. } = self;
-        let mut simulation = match simulation {
-            Ok(simulation) => simulation,
-            Err(reason) => {
-                let halt = Some(Halt { at: Micros::ZERO, reason });
-                return Recording::from_report(setup, seed, Report { halt, ..Report::default() });
-            }
-        };
-
+    /// Keeps the run's results, and returns the stage that follows it.
+    fn end_run(&mut self, mut simulation: Simulation) -> Stage {
         // This has no effect on a run that has already ended.
         let limit = format_thousands(MAX_EVENTS);
         simulation.halt(format!(
             "it reached the limit of {limit} events. Lower the load or shorten the run."
         ));
 
-        let report = simulation.report().clone();
-        let traces = simulation.traces().to_vec();
-        let drained = (setup.drain && report.halt.is_none()).then(|| simulation.drain(MAX_EVENTS));
-        Recording { setup, report, traces, drained, seed }
+        self.recording.report = simulation.report().clone();
+        self.recording.traces = simulation.traces().to_vec();
+
+        if self.recording.setup.drain && self.recording.report.halt.is_none() {
+            Stage::Draining(Box::new(simulation.drain(MAX_EVENTS)))
+        } else {
+            Stage::Finished
+        }
     }
 }

@@ -5,6 +5,7 @@ mod balancing;
 mod builder;
 mod calls;
 mod component;
+mod drain;
 mod faults;
 mod guards;
 mod meters;
@@ -17,7 +18,6 @@ use std::sync::Arc;
 use hb_theory::Micros;
 use hb_theory::prose::format_thousands;
 
-pub use self::source::zipf;
 use self::{agenda::AgendaTask, faults::Schedule};
 pub(crate) use self::{
     builder::*,
@@ -26,9 +26,10 @@ pub(crate) use self::{
     pool::JobId,
     source::{ANONYMOUS, wrap},
 };
+pub use self::{drain::Drain, source::zipf};
 use crate::{
-    Anomalies, Audit, Design, Error, Fault, Report, RequestId, Sampling, Scope, Stats, Trace,
-    Workload, data::Auditor, error::Field, limits,
+    Anomalies, Audit, Design, Error, Fault, Report, RequestId, Sampling, Trace, Workload,
+    data::Auditor, error::Field, limits,
 };
 
 /// The most reporting intervals in a run whose workload doesn't set their length.
@@ -113,29 +114,6 @@ impl Simulation {
     pub fn run(&mut self) -> &Report {
         self.advance_to(self.end);
         self.report()
-    }
-
-    /// Runs to the end, and then without new arrivals until all requests have finished, or for
-    /// about `events` more events. Returns what clients saw overall.
-    ///
-    /// Otherwise, an overloaded design looks faster than it is, because its slowest requests are
-    /// still in flight.
-    pub fn drain(mut self, events: u64) -> Stats {
-        self.run();
-        self.stop_arrivals_at_end();
-
-        let mut spent = 0;
-        while spent < events && !self.cx.jobs.is_empty() && self.cx.report.halt.is_none() {
-            self.apply_faults();
-            spent += self.run_instant();
-            match self.cx.agenda.next_time().min(self.schedule.next_time()) {
-                Micros::END => break,
-                next => self.cx.agenda.now = next,
-            }
-        }
-
-        self.cx.close_interval();
-        self.report().total(Scope::Overall)
     }
 
     /// Returns whether a finished, [audited](Self::audit) run left work undone: a call in progress,

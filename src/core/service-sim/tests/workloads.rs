@@ -90,11 +90,32 @@ fn draining_finishes_the_backlog_without_new_arrivals() {
     let overloaded =
         design_file("", "steps = [{ compute = '1s' }]", "arrivals.constant = 2; stop = '1h'");
 
-    let all = overloaded.start(1).unwrap().drain(1_000);
+    let all = overloaded.start(1).unwrap().drain(1_000).finish();
     assert_eq!(all.started, 20);
     assert_eq!(all.succeeded, 20);
     assert_eq!(all.latency.max(), Some(ms(10_500)));
 
     let stuck = overloaded.with(fault(0, FaultKind::Pause));
-    assert_eq!(stuck.start(1).unwrap().drain(1_000).in_flight.last, 20);
+    assert_eq!(stuck.start(1).unwrap().drain(1_000).finish().in_flight.last, 20);
+}
+
+#[test]
+fn draining_in_pieces_gives_the_same_result() {
+    let overloaded =
+        design_file("", "steps = [{ compute = '1s' }]", "arrivals.constant = 2; stop = '1h'");
+
+    // The smaller limit stops the drain early.
+    for limit in [20, 1_000] {
+        let mut drain = overloaded.start(1).unwrap().drain(limit);
+        let whole = drain.clone().finish();
+
+        let mut pieces = 0;
+        while !drain.is_finished() {
+            drain.advance_by(2);
+            pieces += 1;
+        }
+        assert!(pieces > 1);
+        assert_eq!(whole.succeeded == 20, limit == 1_000);
+        assert_eq!(drain.finish(), whole);
+    }
 }
