@@ -45,7 +45,7 @@ fn check(
     world: &QueueVsLog,
     find_problem: fn(&Progress) -> Option<String>,
 ) -> Result<(), Violation> {
-    for System { progress, .. } in System::all(world, world.now()) {
+    for progress in System::progress_of_all(world, world.now()) {
         if let Some(problem) = find_problem(&progress) {
             let model = progress.model.name().to_ascii_lowercase();
             return violated(format!("the {model} {problem}"));

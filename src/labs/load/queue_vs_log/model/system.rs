@@ -80,16 +80,28 @@ pub(crate) enum Activity {
 impl<'a> System<'a> {
     /// Reads each of a run's systems at `at`.
     pub fn all(world: &'a QueueVsLog, at: Micros) -> Vec<Self> {
-        let at = at.min(DURATION);
-        let models = world.params.models.iter().zip(world.recordings().iter());
-        models
-            .map(|(&model, recording)| {
-                Self::new(&world.params, model, recording, reading_time(recording, at))
-            })
-            .collect()
+        Self::all_without_partitions(world, at).map(Self::with_partitions).collect()
     }
 
-    fn new(params: &'a Params, model: Model, recording: &'a Recording, at: Micros) -> Self {
+    /// Like [`Self::all`], but reads only the progress, which takes half as long.
+    pub fn progress_of_all(world: &'a QueueVsLog, at: Micros) -> impl Iterator<Item = Progress> {
+        Self::all_without_partitions(world, at).map(|system| system.progress)
+    }
+
+    fn all_without_partitions(world: &'a QueueVsLog, at: Micros) -> impl Iterator<Item = Self> {
+        let at = at.min(DURATION);
+        let models = world.params.models.iter().zip(world.recordings().iter());
+        models.map(move |(&model, recording)| {
+            Self::without_partitions(&world.params, model, recording, reading_time(recording, at))
+        })
+    }
+
+    fn without_partitions(
+        params: &'a Params,
+        model: Model,
+        recording: &'a Recording,
+        at: Micros,
+    ) -> Self {
         let progress = Progress::new(params, model, recording, at);
         let mut system =
             Self { params, at, progress, receipts: Vec::new(), partitions: Vec::new(), recording };
@@ -99,16 +111,19 @@ impl<'a> System<'a> {
         // The broker's counters lag by up to a reporting interval.
         system.progress.lost = system.with_fate(Fate::Lost).count() as u64;
         system.progress.dead_letters = system.with_fate(Fate::DeadLettered).count() as u64;
-
-        if model == Model::Log {
-            system.partitions = system.read_partitions();
-        }
         system
+    }
+
+    fn with_partitions(mut self) -> Self {
+        if self.model() == Model::Log {
+            self.partitions = self.read_partitions();
+        }
+        self
     }
 
     /// Reads the same system at another time.
     pub fn as_of(&self, at: Micros) -> Self {
-        Self::new(self.params, self.model(), self.recording, at)
+        Self::without_partitions(self.params, self.model(), self.recording, at).with_partitions()
     }
 
     pub fn model(&self) -> Model {
