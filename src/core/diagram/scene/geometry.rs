@@ -263,6 +263,14 @@ impl Route {
         Self([start, new_first, new_second, self.point_at(progress)])
     }
 
+    /// Returns the smallest rectangle around the four points, which the curve never leaves.
+    pub fn bounds(self) -> Rect {
+        let (xs, ys) = (self.0.map(|point| point.x), self.0.map(|point| point.y));
+        let min = |values: [f64; 4]| values.into_iter().fold(f64::INFINITY, f64::min);
+        let max = |values: [f64; 4]| values.into_iter().fold(f64::NEG_INFINITY, f64::max);
+        Rect { left: min(xs), top: min(ys), right: max(xs), bottom: max(ys) }
+    }
+
     /// Formats it as SVG path data.
     pub fn path_data(self) -> String {
         let [start, first, second, end] = self.0.map(coordinates);

@@ -254,11 +254,15 @@ impl<'a> Layout<'a> {
 pub(super) fn crosses(route: Route, areas: &[Rect]) -> bool {
     /// Enough that a line across the canvas can't step over one letter.
     const SAMPLES: u32 = 64;
-    (0..=SAMPLES).any(|sample| {
-        let point = route.point_at(f64::from(sample) / f64::from(SAMPLES));
-        let spot = Rect::around(point, 4.0, 4.0);
-        areas.iter().any(|area| area.overlaps(spot))
-    })
+    const LINE_WIDTH: f64 = 4.0;
+
+    let touches = |part: Rect| areas.iter().any(|area| area.overlaps(part));
+    let mut points =
+        (0..=SAMPLES).map(|sample| route.point_at(f64::from(sample) / f64::from(SAMPLES)));
+
+    // Most lines are nowhere near.
+    touches(route.bounds().expanded(LINE_WIDTH))
+        && points.any(|point| touches(Rect::around(point, LINE_WIDTH, LINE_WIDTH)))
 }
 
 /// Returns the area of the events, between the heading and the callout.
