@@ -119,7 +119,9 @@ impl Start {
         let after = Context::new(&run, Arc::clone(&history));
         let response = if [Micros::END].into_iter().chain(times).any(differs) {
             Response::Changed
-        } else if run.config != self.run.config && self.view.looks_the_same(&after, &before) {
+        } else if run.config != self.run.config
+            && self.view.clone().compare(after.clone(), before.clone()).all(|is_alike| is_alike)
+        {
             Response::SameEvents
         } else {
             Response::Unexplained

@@ -16,6 +16,13 @@ pub enum Body {
     Editor(Editor),
 }
 
+/// A step of [`View::compare`].
+enum Comparison {
+    Events,
+    AtCursor,
+    AtEnd,
+}
+
 /// One way to look at a run. Each optional field is described on the method that sets it.
 #[derive(Clone, Debug)]
 #[must_use]
@@ -171,9 +178,27 @@ impl View {
         Self { legend, ..self }
     }
 
-    /// Returns whether two runs have the same events and metrics, and whether this view shows them
-    /// alike, both at the time of `shown` and at the end. It's `false` unless the view is a picture.
-    pub fn looks_the_same(&self, shown: &Context, other: &Context) -> bool {
+    /// Compares two runs in a few steps, which a page can paint between. Every step is `true` if
+    /// the runs have the same events and metrics, and this view is a picture that shows them alike,
+    /// both at the time of `shown` and at the end.
+    pub fn compare(self, shown: Context, other: Context) -> impl Iterator<Item = bool> {
+        let mut ended = shown.clone();
+        ended.at = shown.dyn_history().end();
+
+        [Comparison::Events, Comparison::AtCursor, Comparison::AtEnd].into_iter().map(
+            move |comparison| match comparison {
+                Comparison::Events => {
+                    ended.at == other.dyn_history().end()
+                        && first_divergence(shown.dyn_history(), other.dyn_history()).is_none()
+                }
+                Comparison::AtCursor => self.shows_alike(&shown, &other),
+                Comparison::AtEnd => shown.at == ended.at || self.shows_alike(&ended, &other),
+            },
+        )
+    }
+
+    /// Returns whether the view shows the other run just as it shows `moment`.
+    fn shows_alike(&self, moment: &Context, other: &Context) -> bool {
         let Body::Picture(draw) = &self.body else { return false };
         let appearance = |context: &Context| {
             let history = context.dyn_history();
@@ -185,15 +210,7 @@ impl View {
                 Vec::from_iter(scene.into_iter().flat_map(Scene::into_elements)),
             )
         };
-        let is_alike =
-            |moment: &Context| appearance(moment) == appearance(&other.following(moment));
-
-        let mut ended = shown.clone();
-        ended.at = shown.dyn_history().end();
-        ended.at == other.dyn_history().end()
-            && first_divergence(shown.dyn_history(), other.dyn_history()).is_none()
-            && is_alike(shown)
-            && is_alike(&ended)
+        appearance(moment) == appearance(&other.following(moment))
     }
 
     /// Hides the main controls that have no effect on the view.

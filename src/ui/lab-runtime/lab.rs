@@ -1,9 +1,10 @@
 //! Connects a lab's views to playback.
 
 use std::collections::BTreeMap;
+use std::iter;
 use std::sync::Arc;
 
-use hb_components::layout::changes::LooksTheSame;
+use hb_components::layout::changes::{CompareRun, ComparisonSteps};
 use hb_components::layout::shell::{ExtraControls, GuideFooter, Layout, Shell};
 use hb_components::player::figure_config::Figure;
 use hb_components::player::playback::{Playback, Speed};
@@ -94,10 +95,10 @@ pub fn view(playable: Playable, run: &str, layout: Layout, caption: AnyView) -> 
     provide_context(ExtraControls(Callback::new(move |()| {
         (move || selected.get().map(|view| controls::view(state, &view))).into_any()
     })));
-    provide_context(LooksTheSame(Callback::new(move |(other, history)| {
-        let context = state.context.get_untracked();
-        let view = selected.get_untracked();
-        view.is_some_and(|view| view.looks_the_same(&context, &Context::new(&other, history)))
+    provide_context(CompareRun(Callback::new(move |(other, history)| -> ComparisonSteps {
+        let Some(view) = selected.get_untracked() else { return Box::new(iter::once(false)) };
+        let shown = Context::clone(&state.context.get_untracked());
+        Box::new(View::clone(&view).compare(shown, Context::new(&other, history)))
     })));
     let related = views.related;
     provide_context(GuideFooter(Callback::new(move |()| {

@@ -14,6 +14,7 @@ use super::address::once_settled;
 use super::main_controls::MainControls;
 use super::sections::Sections;
 use crate::dom::focus;
+use crate::hydrate::hydration::yield_to_browser;
 use crate::kit::fold::Fold;
 use crate::kit::popover::{self, Popover};
 use crate::panels::guide::Guide;
@@ -29,9 +30,12 @@ const MAX_TESTED: usize = 4;
 /// The element ID of the list of every change.
 const LIST_ID: &str = "lab-changes";
 
-/// Context: returns whether the selected view shows another run just as it shows the current one.
+/// Context: compares another run with the current one, as the selected view shows them.
 #[derive(Clone, Copy, Debug)]
-pub struct LooksTheSame(pub Callback<(Run, Arc<dyn DynHistory>), bool>);
+pub struct CompareRun(pub Callback<(Run, Arc<dyn DynHistory>), ComparisonSteps>);
+
+/// Each item takes some work, and the runs look the same if all of them are `true`.
+pub type ComparisonSteps = Box<dyn Iterator<Item = bool>>;
 
 /// How the run differs from its scenario.
 #[derive(Clone, Copy)]
@@ -78,7 +82,7 @@ impl Changes {
 
     /// Tests the reader's changes once they have settled, by running without each one.
     fn find_ineffective(self) {
-        let Some(LooksTheSame(looks_the_same)) = use_context() else { return };
+        let Some(compare) = use_context::<CompareRun>() else { return };
         let drag = DragState::watch();
 
         Effect::new(move |_| {
@@ -96,10 +100,10 @@ impl Changes {
                 let mut ineffective = Vec::new();
                 for setting in run.settings_changed_from(&original).into_iter().take(MAX_TESTED) {
                     let other = run.with(setting, original.config.get(setting));
-                    let history = Simulation::new(&other).finish(|_| !is_current.is_disposed());
-                    let Some(history) = history.await else { return };
-                    if looks_the_same.run((other, history)) {
-                        ineffective.push(setting);
+                    match looks_the_same(other, compare, || !is_current.is_disposed()).await {
+                        Some(true) => ineffective.push(setting),
+                        Some(false) => {}
+                        None => return,
                     }
                 }
                 self.ineffective.set(ineffective);
@@ -456,4 +460,28 @@ fn list_label(text: AnyView) -> AnyView {
         </button>
     }
     .into_any()
+}
+
+/// Simulates a run and compares it with the current one, in many short tasks. Returns `None` as
+/// soon as `is_wanted` says no.
+async fn looks_the_same(
+    other: Run,
+    CompareRun(compare): CompareRun,
+    is_wanted: impl Fn() -> bool,
+) -> Option<bool> {
+    let history = Simulation::new(&other).finish(|_| is_wanted()).await?;
+
+    let mut steps = compare.run((other, history));
+    loop {
+        yield_to_browser().await;
+        if !is_wanted() {
+            return None;
+        }
+
+        match steps.next() {
+            Some(true) => {}
+            Some(false) => return Some(false),
+            None => return Some(true),
+        }
+    }
 }
