@@ -22,6 +22,8 @@ pub(crate) struct Simulation {
     slice_count: u32,
     /// The time that the slices have taken.
     spent_ms: f64,
+    /// The result, once the last slice has run.
+    history: Option<Arc<dyn DynHistory>>,
 }
 
 impl Simulation {
@@ -39,7 +41,7 @@ impl Simulation {
     }
 
     fn of(slices: Slices<Arc<dyn DynHistory>>) -> Self {
-        Self { slices, slice_count: 0, spent_ms: 0.0 }
+        Self { slices, slice_count: 0, spent_ms: 0.0, history: None }
     }
 
     /// Returns whether the run has taken too long to hold up the page for.
@@ -49,12 +51,10 @@ impl Simulation {
 
     /// Simulates until the run ends, or turns out to be heavy.
     pub fn finish_if_light(&mut self) -> Option<Arc<dyn DynHistory>> {
-        while !self.is_heavy() {
-            if let Some(history) = self.advance() {
-                return Some(history);
-            }
+        while self.history.is_none() && !self.is_heavy() {
+            self.advance();
         }
-        None
+        if self.is_heavy() { None } else { self.history.take() }
     }
 
     /// Simulates the rest in later tasks. Returns `None` as soon as `is_wanted` says no, which it's
@@ -63,7 +63,6 @@ impl Simulation {
         mut self,
         mut is_wanted: impl FnMut(&Self) -> bool,
     ) -> Option<Arc<dyn DynHistory>> {
-        let mut history = None;
         loop {
             yield_to_browser().await;
             if !is_wanted(&self) {
@@ -72,23 +71,22 @@ impl Simulation {
 
             let task_ms = if self.is_heavy() { HEAVY_TASK_MS } else { LIGHT_TASK_MS };
             let deadline = timing::now_ms() + task_ms;
-            let was_finished = history.is_some();
-            while history.is_none() && timing::now_ms() < deadline {
-                history = self.advance();
+            let was_finished = self.history.is_some();
+            while self.history.is_none() && timing::now_ms() < deadline {
+                self.advance();
             }
 
             // Drawing a heavy run is enough work for a task of its own.
-            if history.is_some() && (was_finished || !self.is_heavy()) {
-                return history;
+            if self.history.is_some() && (was_finished || !self.is_heavy()) {
+                return self.history;
             }
         }
     }
 
-    fn advance(&mut self) -> Option<Arc<dyn DynHistory>> {
+    fn advance(&mut self) {
         let start = timing::now_ms();
-        let history = (self.slices)();
+        self.history = (self.slices)();
         self.slice_count += 1;
         self.spent_ms += timing::now_ms() - start;
-        history
     }
 }
