@@ -22,7 +22,7 @@ const COMMANDS: &[&str] = &[
     "simulate ticket-sale.toml --runs 100",
     "grade url-shortener",
     "grade payments",
-    "code echo --js reply.js",
+    "code echo --js crash.js",
     "code broadcast --stage everyone -- python3 node.py",
     "code raft --js store.js",
     "check-history short.log --model register",
@@ -39,7 +39,7 @@ pub fn run() -> Result<()> {
 
     for file in [
         "content/example-designs/ticket-sale.toml",
-        "content/exercises/echo/reply.js",
+        "content/exercises/echo/crash.js",
         "content/exercises/raft/store.js",
         "src/apps/cli/starters/node.py",
     ] {

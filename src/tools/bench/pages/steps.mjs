@@ -53,7 +53,7 @@ export function flagshipSteps(tools, address) {
 }
 
 /** Returns each lab's slowest slider, by the longest task of a step from or to its maximum. */
-export function heaviestSteps(tools, address, only) {
+export function heaviestSteps(tools, address) {
   return withPage(tools, async (page) => {
     await page.setViewport(PHONE);
     await recordTasks(page);
@@ -62,7 +62,8 @@ export function heaviestSteps(tools, address, only) {
     const labs = new Set(paths.flatMap((path) => path.match(/\/lab\/([^/]+)/)?.[1] ?? []));
 
     const rows = [];
-    for (const lab of only ?? labs) {
+    for (const lab of labs) {
+      process.stderr.write(`Stepping each slider of ${lab}\n`);
       await openLab(page, address, lab);
       const sliders = await allSliders(page);
       for (const slider of sliders) {
