@@ -12,6 +12,7 @@ use crate::{Scope, Stats};
 #[derive(Clone, Debug)]
 pub struct Drain {
     simulation: Simulation,
+    /// The rest of the budget, or zero once nothing more can happen.
     events_left: u64,
 }
 

@@ -49,7 +49,8 @@ impl Simulation {
         self.slice_count > MAX_LIGHT_SLICES || self.spent_ms > MAX_LIGHT_MS
     }
 
-    /// Simulates until the run ends, or turns out to be heavy.
+    /// Simulates until the run ends, or turns out to be heavy. A heavy run's result is kept for
+    /// [`Self::finish`] even if it has ended, so that it's drawn in another task.
     pub fn finish_if_light(&mut self) -> Option<Arc<dyn DynHistory>> {
         while self.history.is_none() && !self.is_heavy() {
             self.advance();

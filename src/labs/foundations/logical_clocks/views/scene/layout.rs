@@ -261,7 +261,7 @@ pub(super) fn crosses(route: Route, areas: &[Rect]) -> bool {
         (0..=SAMPLES).map(|sample| route.point_at(f64::from(sample) / f64::from(SAMPLES)));
 
     // Most lines are nowhere near.
-    touches(route.bounds().expanded(LINE_WIDTH))
+    touches(route.bounds().expanded(LINE_WIDTH / 2.0))
         && points.any(|point| touches(Rect::around(point, LINE_WIDTH, LINE_WIDTH)))
 }
 
