@@ -394,19 +394,20 @@ fn print_simpy_ratios(simpy: f64, native: &[Value], wasm: &[Value]) {
 }
 
 fn print_table(native: &[Value], wasm: &[Value]) -> Result<(), BoxError> {
-    eprintln!("{:<66} {:>10} {:>14} {:>14}", "", "count", "native /s", "wasm /s");
+    eprintln!("{:<72} {:>10} {:>14} {:>14}", "", "size", "native /s", "wasm /s");
     for line in native {
         let same_case =
-            |other: &&Value| other["case"] == line["case"] && other["count"] == line["count"];
+            |other: &&Value| other["case"] == line["case"] && other["size"] == line["size"];
         let speed = |line: &Value| line["per_second"].as_f64().unwrap_or_default();
         let name = line["case"].as_str().unwrap_or_default();
         let wasm_line =
             wasm.iter().find(same_case).ok_or_else(|| format!("{name}: no WebAssembly result"))?;
         let wasm_speed = speed(wasm_line);
-        eprintln!("{name:<66} {:>10} {:>14.0} {wasm_speed:>14.0}", line["count"], speed(line));
+        let size = line["size"].to_string();
+        eprintln!("{name:<72} {size:>10} {:>14.0} {wasm_speed:>14.0}", speed(line));
         for (target, line) in [("native", line), ("wasm", wasm_line)] {
             for (name, value) in line.as_object().into_iter().flatten() {
-                let known = ["case", "of", "count", "milliseconds", "per_second"];
+                let known = ["case", "size", "of", "count", "milliseconds", "per_second"];
                 if !known.contains(&name.as_str()) {
                     eprintln!("    {target}: {name} {value}");
                 }

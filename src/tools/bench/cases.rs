@@ -150,6 +150,7 @@ pub fn measure(case: &Case, size: u64) -> Result<String> {
     let per_second = best.count as f64 / (best.milliseconds / 1_000.0).max(1e-9);
     let mut line = serde_json::json!({
         "case": case.name,
+        "size": size,
         "of": case.unit,
         "count": best.count,
         "milliseconds": best.milliseconds,
