@@ -52,6 +52,15 @@ export function flagshipSteps(tools, address) {
   });
 }
 
+/** Returns the longest throttled task of a step down and a step back up, in milliseconds. */
+function longestStep(page, slider) {
+  return longestTask(page, async () => {
+    await move(slider, -1);
+    await settle(page);
+    await move(slider, 1);
+  });
+}
+
 /** Returns each lab's slowest slider, by the longest task of a step from or to its maximum. */
 export function heaviestSteps(tools, address) {
   return withPage(tools, async (page) => {
@@ -76,11 +85,12 @@ export function heaviestSteps(tools, address) {
         // A setting can hide or disable another.
         if (!(await slider.evaluate((input, shown) => input.matches(shown), SLIDER))) continue;
 
-        const longest = await longestTask(page, async () => {
-          await move(slider, -1);
-          await settle(page);
-          await move(slider, 1);
-        });
+        const times = [await longestStep(page, slider)];
+        if (times[0] <= slowest.longest) continue;
+
+        // The slowest of many single measurements would mostly find the machine's own pauses.
+        while (times.length < tools.runs) times.push(await longestStep(page, slider));
+        const longest = spread(times).median;
         const setting = await slider.evaluate((input) => input.labels[0].textContent);
         if (longest > slowest.longest) slowest = { lab, setting, longest };
       }
