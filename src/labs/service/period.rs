@@ -68,7 +68,13 @@ impl<'a> Period<'a> {
 
     /// Returns a scope's statistics in each interval.
     pub fn series(&self, scope: Scope) -> impl Iterator<Item = &'a Stats> + Clone + use<'a> {
-        self.recording.report.series(scope).take(self.intervals.end).skip(self.intervals.start)
+        self.recording.report.series_in(scope, self.intervals.clone())
+    }
+
+    /// Returns a scope's statistics in the last interval, in constant time. An invariant is checked
+    /// after every interval, so one that reads them all takes quadratic time.
+    pub fn latest(&self, scope: Scope) -> Option<&'a Stats> {
+        self.recording.report.series_in(scope, self.intervals.clone()).next_back()
     }
 
     /// Combines a scope's statistics. For one count, [`Self::sum`] is much cheaper.

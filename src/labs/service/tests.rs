@@ -73,3 +73,33 @@ fn failures_are_traced_to_an_instance_and_a_reason() {
     assert!(sources(CRASH_AT).is_empty());
     assert_eq!(sources(END), [FailureSource { node, failure: Failure::Unavailable, count: 5 }]);
 }
+
+#[test]
+fn a_period_ends_with_the_last_interval_that_has_ended() {
+    let recording = record();
+    let latest = |millis| {
+        let stats = Period::so_far(&recording, Micros::from_millis(millis)).latest(Scope::Overall);
+        stats.map(std::ptr::from_ref)
+    };
+    let interval = |index| recording.report.stats(Scope::Overall, index).map(std::ptr::from_ref);
+
+    assert_eq!(latest(99), None);
+    assert_eq!(latest(100), interval(0));
+    assert_eq!(latest(1_250), interval(11));
+    assert_eq!(latest(9_000), interval(19));
+}
+
+#[test]
+fn a_summary_has_only_the_intervals_that_lie_within_its_window() {
+    let recording = record();
+    let covered_millis = |start, end| {
+        let window = Micros::from_millis(start)..Micros::from_millis(end);
+        recording.report.summary(Scope::Overall, window).duration.0 / 1_000
+    };
+
+    assert_eq!(covered_millis(100, 400), 300);
+    assert_eq!(covered_millis(150, 450), 200);
+    assert_eq!(covered_millis(1_900, 9_000), 100);
+    assert_eq!(covered_millis(120, 180), 0);
+    assert_eq!(covered_millis(400, 100), 0);
+}

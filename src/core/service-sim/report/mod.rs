@@ -36,8 +36,19 @@ pub struct Report {
 impl Report {
     /// Returns the statistics of `scope` in each interval, or nothing if it doesn't exist.
     pub fn series(&self, scope: Scope) -> impl Iterator<Item = &Stats> + Clone {
+        self.series_in(scope, 0..self.intervals.len())
+    }
+
+    /// Like [`Self::series`], for the intervals with these indexes, without visiting the others.
+    /// Returns nothing if the range is out of bounds.
+    pub fn series_in(
+        &self,
+        scope: Scope,
+        indexes: Range<usize>,
+    ) -> impl DoubleEndedIterator<Item = &Stats> + Clone {
         let slot = self.topology.slot(scope);
-        self.intervals.iter().filter_map(move |interval| interval.stats.get(slot?))
+        let intervals = self.intervals.get(indexes).unwrap_or_default();
+        intervals.iter().filter_map(move |interval| interval.stats.get(slot?))
     }
 
     /// Returns the statistics of `scope` in the interval with this index.
@@ -47,11 +58,12 @@ impl Report {
 
     /// Combines the intervals that lie entirely within `window`.
     pub fn summary(&self, scope: Scope, window: Range<Micros>) -> Stats {
+        let first = self.intervals.partition_point(|interval| interval.start < window.start);
+        let end = self.intervals.partition_point(|interval| interval.end <= window.end);
+
         let mut summary = Stats::default();
-        for (interval, stats) in self.intervals.iter().zip(self.series(scope)) {
-            if window.start <= interval.start && interval.end <= window.end {
-                summary.append(stats);
-            }
+        for stats in self.series_in(scope, first..end) {
+            summary.append(stats);
         }
         summary
     }

@@ -22,7 +22,7 @@ pub(crate) const ALL: &[Property<Backpressure>] =
         .tested_when(has_enough_requests, "It takes more than 1,000 requests.")];
 
 fn keeps_up(world: &Backpressure) -> Result<(), Violation> {
-    let latest = Period::so_far(world.recording(), world.now()).series(Scope::Overall).last();
+    let latest = Period::so_far(world.recording(), world.now()).latest(Scope::Overall);
     let queued = latest.map_or(0, |stats| stats.queued.peak);
 
     if queued <= MAX_QUEUE {

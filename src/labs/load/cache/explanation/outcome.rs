@@ -163,7 +163,7 @@ fn total(period: &Period<'_>, counter: Counter) -> u64 {
 
 /// Returns whether queries are waiting for a connection at the end of a period.
 fn has_queue(period: &Period<'_>) -> bool {
-    period.series(DATABASE).last().is_some_and(|stats| stats.queued.last > 0)
+    period.latest(DATABASE).is_some_and(|stats| stats.queued.last > 0)
 }
 
 fn has_timeouts(period: &Period<'_>) -> bool {
@@ -215,7 +215,7 @@ fn harm(lab: &Caching, recording: &Recording, at: Micros) -> Option<Finding> {
 /// Returns what the misses have done to the database.
 fn load(lab: &Caching, period: &Period<'_>) -> Finding {
     let has = |counter| total(period, counter) > 0;
-    let latest = |counter| period.series(CACHE).last().map_or(0, |stats| stats.count(counter));
+    let latest = |counter| period.latest(CACHE).map_or(0, |stats| stats.count(counter));
 
     if lab.config.get(params::PATTERN) != Pattern::HotKey && period.sum(CACHE, waited) > 0 {
         if has_queue(period) {

@@ -32,15 +32,15 @@ pub(crate) const ALL: &[Property<World>] = &[
         .description("The service never completes a request whose client has timed out.")
         .check(wastes_no_work)
         .applies_when(is_overload)
-        .tested_when(has_done_work, "The service hasn’t completed a request."),
+        .tested_when(has_just_done_work, "The service hasn’t completed a request."),
 ];
 
 fn is_overload(world: &World) -> bool {
     world.params.config.get(params::MODE) == Mode::Overload
 }
 
-fn has_done_work(world: &World) -> bool {
-    past(world, backend(world.recording())).any(|stats| stats.succeeded > 0)
+fn has_just_done_work(world: &World) -> bool {
+    past(world).latest(backend(world.recording())).is_some_and(|stats| stats.succeeded > 0)
 }
 
 /// Returns whether the grace period is over, and the latest interval has new requests.
@@ -50,8 +50,8 @@ fn is_settled(world: &World) -> bool {
         Disruption::Ongoing => return false,
         Disruption::EndedAt(end) => world.now().minus(end),
     };
-    past(world, Scope::Overall)
-        .last()
+    past(world)
+        .latest(Scope::Overall)
         .is_some_and(|stats| calm >= GRACE_PERIOD && stats.started > 0)
 }
 
@@ -73,7 +73,7 @@ fn recovers(world: &World) -> Result<(), Violation> {
 }
 
 fn wastes_no_work(world: &World) -> Result<(), Violation> {
-    let Some(latest) = past(world, backend(world.recording())).last() else { return Ok(()) };
+    let Some(latest) = past(world).latest(backend(world.recording())) else { return Ok(()) };
 
     match latest.count(Counter::Wasted) {
         0 => Ok(()),

@@ -1,7 +1,7 @@
 //! Measures whether the service recovers, and how much load the retries add.
 
 use hb_service_lab::{Period, Recording};
-use hb_service_sim::{Change, FaultKind, Scope, Stats};
+use hb_service_sim::{Change, FaultKind, Scope};
 use hb_sim::Micros;
 
 use super::design::{CLIENTS, INTERVAL, INVENTORY, PROXIES, World};
@@ -33,9 +33,8 @@ pub(crate) fn postponed(recording: &Recording, at: Micros) -> u64 {
 }
 
 /// Returns the intervals that have ended.
-pub(crate) fn past(world: &World, scope: Scope) -> impl Iterator<Item = &Stats> {
-    let recording = world.recording();
-    recording.report.series(scope).take(recording.completed(world.now()))
+pub(crate) fn past(world: &World) -> Period<'_> {
+    Period::so_far(world.recording(), world.now())
 }
 
 /// Returns whether goodput was below half of the offered load in the last interval to end by `at`.
@@ -99,7 +98,8 @@ pub(crate) fn time_stopped(world: &World) -> Micros {
 
 /// Returns the most retries that have reached the service in one interval.
 pub(crate) fn peak_retries(world: &World) -> f64 {
-    let intervals = past(world, backend(world.recording())).zip(past(world, Scope::Overall));
+    let past = past(world);
+    let intervals = past.series(backend(world.recording())).zip(past.series(Scope::Overall));
     let retries =
         intervals.map(|(backend, clients)| backend.started.saturating_sub(clients.started));
     retries.max().unwrap_or(0) as f64
