@@ -17,7 +17,7 @@ const SOURCES: [&str; 3] = ["src", "index.html", "Cargo.toml"];
 
 const FIRST_BUILD_NOTICE: &str = "\
 The first build has two parts. On two cores:
-  1. The prerenderer and the text take 3 to 10 minutes. You can start reading then.
+  1. The prerenderer and the text take 3 to 12 minutes. You can start reading then.
   2. The labs' WebAssembly, and the tools that package it, take 4 to 12 more.
 Later builds redo only what has changed.
 ";
