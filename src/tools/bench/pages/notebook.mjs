@@ -1,7 +1,7 @@
 // Measures a chapter and the notebook's page with no highlights but one, and with 500.
 import { withPage } from "./browser.mjs";
 import { spread } from "./figures.mjs";
-import { busyTime, longestTask, open, PHONE, recordTasks, settle } from "./tasks.mjs";
+import { busyTime, longestTask, open, PHONE, recordTasks, settle, throttled } from "./tasks.mjs";
 
 const CHAPTER = "chapter/caching/";
 const COUNTS = [1, 500];
@@ -41,7 +41,7 @@ async function scroll(page) {
 
 /** Opens a page and a note's editor on it, and returns the costs in milliseconds. */
 async function costs(page, url, editButton) {
-  const opening = await longestTask(page, () => open(page, url));
+  const opening = await throttled(page, () => longestTask(page, () => open(page, url)));
   const scrolling = (await busyTime(page, () => scroll(page))) / SCROLL_STEPS;
 
   await page.$eval(editButton, (button) => button.click());

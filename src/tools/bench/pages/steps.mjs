@@ -1,7 +1,7 @@
 // Measures one step of a lab's sliders, as the lab opens and with every slider at its maximum.
 import { withPage } from "./browser.mjs";
 import { spread } from "./figures.mjs";
-import { busyTime, longestTask, open, PHONE, recordTasks, settle } from "./tasks.mjs";
+import { busyTime, longestTask, open, PHONE, recordTasks, settle, throttled } from "./tasks.mjs";
 
 const FLAGSHIPS = ["clock-skew", "quorum", "hash-ring", "saga"];
 const STEPS = 40;
@@ -52,13 +52,32 @@ export function flagshipSteps(tools, address) {
   });
 }
 
-/** Returns the longest throttled task of a step down and a step back up, in milliseconds. */
+/** Returns the longest task of a step down and a step back up, in milliseconds. */
 function longestStep(page, slider) {
   return longestTask(page, async () => {
     await move(slider, -1);
     await settle(page);
     await move(slider, 1);
   });
+}
+
+/** Returns the name of the slowest slider, and its longest task as the median of `runs` steps. */
+async function slowestSlider(page, sliders, runs) {
+  let slowest = { longest: 0 };
+  for (const slider of sliders) {
+    // A setting can hide or disable another.
+    if (!(await slider.evaluate((input, shown) => input.matches(shown), SLIDER))) continue;
+
+    const times = [await longestStep(page, slider)];
+    if (times[0] <= slowest.longest) continue;
+
+    // The slowest of many single measurements would mostly find the machine's own pauses.
+    while (times.length < runs) times.push(await longestStep(page, slider));
+    const longest = spread(times).median;
+    const setting = await slider.evaluate((input) => input.labels[0].textContent);
+    if (longest > slowest.longest) slowest = { setting, longest };
+  }
+  return slowest;
 }
 
 /** Returns each lab's slowest slider, by the longest task of a step from or to its maximum. */
@@ -80,21 +99,9 @@ export function heaviestSteps(tools, address) {
         await settle(page);
       }
 
-      let slowest = { lab, longest: 0 };
-      for (const slider of sliders) {
-        // A setting can hide or disable another.
-        if (!(await slider.evaluate((input, shown) => input.matches(shown), SLIDER))) continue;
-
-        const times = [await longestStep(page, slider)];
-        if (times[0] <= slowest.longest) continue;
-
-        // The slowest of many single measurements would mostly find the machine's own pauses.
-        while (times.length < tools.runs) times.push(await longestStep(page, slider));
-        const longest = spread(times).median;
-        const setting = await slider.evaluate((input) => input.labels[0].textContent);
-        if (longest > slowest.longest) slowest = { lab, setting, longest };
-      }
-      if (sliders.length) rows.push(slowest);
+      if (!sliders.length) continue;
+      const slowest = await throttled(page, () => slowestSlider(page, sliders, tools.runs));
+      rows.push({ lab, ...slowest });
     }
     return rows.sort((a, b) => b.longest - a.longest);
   });

@@ -44,17 +44,27 @@ export function recordTasks(page) {
 }
 
 /**
- * Returns the longest task of a throttled `action`, in milliseconds. The browser reports no task
- * under 50 ms, so the result is then zero.
+ * Returns the result of `measure`, with the CPU throttled. Turning throttling on can itself stall
+ * the page for a second, so put a whole series of measurements in one call.
+ */
+export async function throttled(page, measure) {
+  await page.emulateCPUThrottling(SLOWDOWN);
+  await new Promise((done) => setTimeout(done, AFTERMATH));
+  const result = await measure();
+  await page.emulateCPUThrottling(null);
+  return result;
+}
+
+/**
+ * Returns the longest task of `action`, in milliseconds. The browser reports no task under 50 ms,
+ * so the result is then zero.
  */
 export async function longestTask(page, action) {
   await settle(page);
   await page.evaluate(() => (window.longTasks = []));
-  await page.emulateCPUThrottling(SLOWDOWN);
   await action();
   await settle(page);
   await new Promise((done) => setTimeout(done, AFTERMATH));
-  await page.emulateCPUThrottling(null);
   await settle(page);
   return page.evaluate(() => Math.max(0, ...window.longTasks.map((task) => task.duration)));
 }
