@@ -21,6 +21,10 @@ const BODY_MARKER: &str = "<!-- body:";
 /// screen, and compresses to less than the stylesheet that the paint also waits for.
 const FIRST_SCREEN_BYTES: usize = 48_000;
 
+/// The layouts that fill the window: a lab, the design editor, and a lesson. Their last elements
+/// can be on the first screen, and Chromium may not hide the site's header until they're parsed.
+const FULL_WINDOW_LAYOUTS: &str = ".lab-page, .lesson-page";
+
 /// The shell, cut where pages add to it, so that it isn't parsed again for every page.
 pub struct Shell {
     before_head: Markup,
@@ -142,11 +146,13 @@ pub fn edit_first(
 }
 
 /// Returns the first ID that is at least [`FIRST_SCREEN_BYTES`] into the page's `<main>`, or `None`
-/// if the page is short enough to wait for all of it. A short page, such as the design editor, may
-/// put its last elements in a column beside its first.
+/// if the paint waits for the whole page, because it's short or has one of [`FULL_WINDOW_LAYOUTS`].
 fn id_below_first_screen(html: &str) -> Option<&str> {
     let start = html.find("<main")? + FIRST_SCREEN_BYTES;
     if html.len() < start + FIRST_SCREEN_BYTES {
+        return None;
+    }
+    if !hb_book::html::attributes(html, FULL_WINDOW_LAYOUTS, "class").is_empty() {
         return None;
     }
 
@@ -259,6 +265,18 @@ mod tests {
 
         assert!(page(2 * FIRST_SCREEN_BYTES).contains("href=\"./a/#end\""));
         assert!(page(FIRST_SCREEN_BYTES).contains(&format!("href=\"./a/#{PAGE_DATA}\"")));
+    }
+
+    #[test]
+    fn first_paint_waits_for_all_of_a_long_page_that_fills_the_window() {
+        let data = "x".repeat(2 * FIRST_SCREEN_BYTES);
+        let page = |class| {
+            format!("<main><div class=\"{class}\" data-initial-run=\"{data}\"><h1 id=\"title\">")
+        };
+
+        assert_eq!(id_below_first_screen(&page("lab-page")), None);
+        assert_eq!(id_below_first_screen(&page("lesson-page")), None);
+        assert_eq!(id_below_first_screen(&page("lab-page-link")), Some("title"));
     }
 
     #[test]
